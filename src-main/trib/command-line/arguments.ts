@@ -3,7 +3,7 @@ import type { TlsSettings } from '../../explorer/credentials.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
-import { COMMON_OPTIONS, FROM_PASS, FROM_USER, type OptionSpec } from './options.ts'
+import { COMMON_OPTIONS, SOURCE_LOGIN, type OptionSpec } from './options.ts'
 import { readTlsSettings, UnreadableFile } from '../../explorer/connect/tls-files.ts'
 import { DEFAULT_MOVE_SETTINGS, MIGRATION_CHOICES, journalPlace, type JournalPlace, type MigrationChoice, type MoveSettings, type TribAccess } from '../api.ts'
 
@@ -56,7 +56,7 @@ export function parseTribArguments(subcommand: SubcommandWords, rest: readonly s
 
 /** The arguments without those about access, so without secrets. */
 export function plainWords({ subcommand, options, operands }: TribArguments): string[] {
-  const given = subcommand.options.filter(({ name }) => options.has(name) && name !== FROM_USER.name && name !== FROM_PASS.name)
+  const given = subcommand.options.filter((option) => options.has(option.name) && !SOURCE_LOGIN.includes(option))
   const words = given.flatMap(({ name, spellings, takesValue }) => (takesValue ? options.get(name)!.split('\n').flatMap((value) => [spellings[0]!, value]) : [spellings[0]!]))
   return [subcommand.name, ...words, ...operands]
 }

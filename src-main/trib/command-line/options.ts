@@ -51,6 +51,8 @@ export const FROM_NAME = own('from-name', true, 'the name by which sentinels kno
 export const FROM_SENTINEL_USER = own('from-sentinel-user', true, 'user name at the sentinels')
 export const FROM_SENTINEL_PASS = own('from-sentinel-pass', true, 'password at the sentinels (default: that of the source)')
 export const SENTINEL_SECRETS = '--from-sentinel-user and --from-sentinel-pass, or SLOTSCOPE_FROM_SENTINEL_AUTH for the password'
+/** Never written to a journal. */
+export const SOURCE_LOGIN: readonly OptionSpec[] = [FROM_USER, FROM_PASS, FROM_SENTINEL_USER, FROM_SENTINEL_PASS]
 export const LIVE = own('live', false, 'copy while clients go on writing, follow their changes, and switch over when you say so')
 export const COPY = option('copy', false, 'leave the keys at the source')
 export const FROM_DB = own('from-db', true, 'database at the source (default: 0)')

@@ -6,7 +6,7 @@ import * as option from './options.ts'
 import type { Subcommand } from './subcommand.ts'
 
 const MOVE_SETTINGS = [option.THROTTLE, option.PIPELINE, option.TIMEOUT, option.REPLACE, option.MOVE_BIG_KEYS, option.MIGRATION]
-const OPTIONS = [option.FROM_USER, option.FROM_PASS, option.FROM_SENTINEL_USER, option.FROM_SENTINEL_PASS, option.JOURNAL_DIR, ...MOVE_SETTINGS]
+const OPTIONS = [...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS]
 
 export const resumeCommand: Subcommand = {
   name: 'resume',

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { NetworkPath } from '../../../src-main/explorer/connect/network-path.ts'
 import type { Progress, TribEvent } from '../../../src-main/trib/api.ts'
-import { parseTribArguments } from '../../../src-main/trib/command-line/arguments.ts'
+import { parseTribArguments, plainWords } from '../../../src-main/trib/command-line/arguments.ts'
 import type { TribConsole } from '../../../src-main/trib/command-line/console.ts'
 import { FROM_PASS, FROM_USER, MOVE_OPTIONS } from '../../../src-main/trib/command-line/options.ts'
+import { importCommand } from '../../../src-main/trib/command-line/import.ts'
 import { TribSession } from '../../../src-main/trib/command-line/session.ts'
 
 const WORDS = { name: 'try', operands: '', summary: '', options: [FROM_USER, FROM_PASS, ...MOVE_OPTIONS] }
@@ -89,4 +90,10 @@ describe('a change', () => {
     session.close()
     expect([listening, session.signal.aborted, session.changeRequest(SEED).signal?.aborted]).toEqual([0, true, true])
   })
+})
+
+it('no password is part of the command line that a journal keeps', () => {
+  const secrets = importCommand.options.filter(({ name }) => name.endsWith('pass')).flatMap(({ spellings }) => [spellings[0]!, 'secret'])
+  expect(secrets).toContain('--from-sentinel-pass')
+  expect(plainWords(parseTribArguments(importCommand, ['--live', '--pass', 'secret', ...secrets, 'a:1']))).toEqual(['import', '--live', 'a:1'])
 })
