@@ -13,20 +13,21 @@ const RETURN_TIMEOUT_MS = 600_000
 
 /** Restarts a node, or has the user do it, and waits until it could take over again. */
 export const restart: StepSpec<RestartStep> = {
-  async perform({ nodeId, runId }, context) {
-    const { nodes, onEvent, signal, restartNode } = context
-    const node = await nodes.get(nodeId).catch(unreachable)
-    if (node !== undefined && (await runIdOf(node)) === runId) {
-      if ((await node.view()).myself.slotRanges.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`])
-      const isRestarted = await restartNode?.(nodes.planOf(nodeId)).catch((failure: unknown) => refuseFailed(node, failure))
-      if (isRestarted !== true) {
-        onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
-        await waitFor({ signal, onEvent: () => undefined }, async () => ((await hasRestarted(nodeId, runId, context)) ? undefined : `${node.name} has not been restarted yet.`), Infinity, POLL_MS)
-      }
-    }
+  async perform(step, context) {
+    const { nodeId } = step
+    const node = await context.nodes.get(nodeId).catch(unreachable)
+    if (node !== undefined && (await runIdOf(node)) === step.runId) await askForRestart(step, node, context)
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
   },
   undo: async () => undefined,
+}
+
+async function askForRestart(step: RestartStep, node: TribNode, context: StepContext): Promise<void> {
+  const { nodes, onEvent, signal, restartNode } = context
+  if ((await node.view()).myself.slotRanges.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`])
+  if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure))) return
+  onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
+  await waitFor({ signal, onEvent: () => undefined }, async () => ((await hasRestarted(step, context)) ? undefined : `${node.name} has not been restarted yet.`), Infinity, POLL_MS)
 }
 
 function refuseFailed({ name }: TribNode, failure: unknown): never {
@@ -38,9 +39,10 @@ export async function runIdOf(node: TribNode): Promise<string> {
   return (await infoOf(node)).get('run_id') ?? ''
 }
 
-async function hasRestarted(nodeId: string, runId: string, { nodes }: StepContext): Promise<boolean> {
-  const node = await nodes.get(nodeId).catch(unreachable)
-  return node !== undefined && (await runIdOf(node).catch(unreachable)) !== runId
+/** A lost connection proves nothing. Going on then could take a primary and its replica down together. */
+async function hasRestarted({ nodeId, runId }: RestartStep, { nodes }: StepContext): Promise<boolean> {
+  const present = await nodes.get(nodeId).then(runIdOf).catch(unreachable)
+  return present !== undefined && present !== runId
 }
 
 /** What keeps a restarted node from taking over. A replica needs its primary's data, and links to all who vote. */
@@ -58,8 +60,8 @@ async function lackOfReturn(nodeId: string, { nodes }: StepContext): Promise<str
     const sees = lines.every(({ linkState, flags }) => linkState === 'connected' || flags.has('fail'))
     return isSeen && sees ? undefined : `${name} and the others have not all found each other again yet.`
   } catch (failure) {
-    if (unreachable(failure) === undefined) return `${name} does not answer yet.`
-    throw failure
+    unreachable(failure)
+    return `${name} does not answer yet.`
   }
 }
 
