@@ -20,12 +20,15 @@ export class MoveMeter {
   private saidAtMs = 0
   /** Keys that were admitted, and when they were counted. */
   private queue = { keys: 0, atMs: 0 }
+  /** Where the work stood when the throttle was last changed. Rate and time left count from there. */
+  private paceStart: { readonly limit: number | undefined; readonly keys: number; readonly atMs?: number }
   private readonly onEvent: TribListener
   private readonly throttle: Readonly<Throttle>
 
   constructor(onEvent: TribListener, throttle: Readonly<Throttle> = { keysPerSecond: undefined }) {
     this.onEvent = onEvent
     this.throttle = throttle
+    this.paceStart = { limit: throttle.keysPerSecond, keys: 0 }
   }
 
   /** A meter that begins at 0, with the same throttle. */
@@ -46,11 +49,11 @@ export class MoveMeter {
     this.keyCount += keys
   }
 
-  /** Waits until the throttle lets this many keys go. */
-  async admit(keys: number): Promise<void> {
+  /** Waits until the throttle lets this many keys go, or until the signal stops the work. */
+  async admit(keys: number, signal?: AbortSignal): Promise<void> {
     let before = this.queuedKeys()
     this.queue = { keys: this.throttle.keysPerSecond === undefined ? 0 : before + keys, atMs: performance.now() }
-    while (before > 0) {
+    while (before > 0 && signal?.aborted !== true) {
       const { keysPerSecond } = this.throttle
       if (keysPerSecond === undefined) return
       const since = performance.now()
@@ -80,16 +83,21 @@ export class MoveMeter {
   }
 
   progress(): Progress {
-    const elapsedMs = performance.now() - this.startedAtMs
-    const keysPerSecond = elapsedMs < 1 ? 0 : Math.round((this.keysDone * 1000) / elapsedMs)
+    const elapsedMs = performance.now() - (this.paceStart.atMs ?? this.startedAtMs)
+    const keysSince = this.keysDone - this.paceStart.keys
+    const keysPerSecond = elapsedMs < 1 ? 0 : Math.round((keysSince * 1000) / elapsedMs)
     const [slotCount, keyCount] = [this.slotCount + this.foreseen.slots, this.keyCount + this.foreseen.keys]
-    const done = keyCount > 0 ? this.keysDone / keyCount : this.slotsDone / Math.max(1, slotCount)
+    const done = keyCount > 0 ? keysSince / Math.max(1, keyCount - this.paceStart.keys) : this.slotsDone / Math.max(1, slotCount)
     const leftMs = done > 0.01 && elapsedMs > 500 ? Math.max(0, Math.round(elapsedMs / done - elapsedMs)) : undefined
     return { slotsDone: this.slotsDone, slotCount, keysDone: this.keysDone, keyCount: Math.max(keyCount, this.keysDone), keysPerSecond, leftMs }
   }
 
   private say(): void {
     const now = performance.now()
+    if (this.paceStart.limit !== this.throttle.keysPerSecond) {
+      this.paceStart = { limit: this.throttle.keysPerSecond, keys: this.keysDone, atMs: now }
+      this.saidAtMs = now
+    }
     if (now - this.saidAtMs < SAY_EVERY_MS) return
     this.saidAtMs = now
     this.onEvent({ kind: 'progress', ...this.progress() })

@@ -117,3 +117,24 @@ describe('a throttle', () => {
     expect(performance.now()).toBe(5000)
   })
 })
+
+it('rate and time left follow a new throttle at once', () => {
+  useStillTime({ ageMs: 5000 })
+  const throttle = { keysPerSecond: 1000 }
+  const events: TribEvent[] = []
+  const meter = new MoveMeter((event) => events.push(event), throttle)
+  meter.expect(0, 10_100)
+  vi.advanceTimersByTime(10_000)
+  throttle.keysPerSecond = 10
+  meter.keysMoved(10_000)
+  vi.advanceTimersByTime(2000)
+  meter.keysMoved(20)
+  expect(events).toMatchObject([{ keysDone: 10_020, keysPerSecond: 10, leftMs: 8000 }])
+})
+
+it('a throttle holds nobody back who has been stopped', async () => {
+  const { meter } = start(1)
+  await meter.admit(10)
+  await meter.admit(10, AbortSignal.abort())
+  expect(performance.now()).toBe(5000)
+})
