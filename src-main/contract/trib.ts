@@ -1,13 +1,13 @@
 import * as v from 'valibot'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import type { MovedNode } from '../explorer/moved-node-data.ts'
-import type { ChangePreview, ChangeProgress } from '../trib/change-data.ts'
+import type { ChangePreview, ChangeProgress, KnownBackup } from '../trib/change-data.ts'
 import type { FindingCode } from '../trib/event.ts'
 import { address, host, id, port, slot } from './fields.ts'
 
 /* Checking a cluster, and changing it: plan, preview, run, stop, resume, roll back. */
 
-export type { ChangePreview, PlannedMove } from '../trib/change-data.ts'
+export type { ChangePreview, KnownBackup, PlannedMove } from '../trib/change-data.ts'
 
 const operationId = v.pipe(v.string(), v.maxLength(100), v.regex(/^[\w-]+$/))
 /** A node id, the start of one, or host:port. */
@@ -15,6 +15,11 @@ const node = v.pipe(v.string(), v.minLength(1), v.maxLength(300), v.regex(/^[A-Z
 const flag = v.optional(v.boolean())
 const slotRange = v.pipe(v.tuple([slot, slot]), v.check(([first, last]) => first <= last, 'a range goes from a lower to a higher slot'))
 const speed = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000_000))
+const newcomers = { nodes: v.pipe(v.array(address), v.minLength(1), v.maxLength(1000)), replicas: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100)) }
+const words = v.pipe(v.string(), v.minLength(1), v.maxLength(4096), v.excludes('\0'))
+const credentials = v.optional(v.object({ username: v.optional(words), password: words }))
+/** For the servers that keys are imported from, and for their sentinels if these have another one. It is kept in memory only. */
+const login = v.optional(v.object({ servers: credentials, sentinels: credentials }))
 
 const wanted = v.variant('kind', [
   v.object({ kind: v.literal('reshard'), slotCount: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(16384)), to: node, from: v.pipe(v.array(node), v.minLength(1), v.maxLength(1000)) }),
@@ -34,13 +39,25 @@ const wanted = v.variant('kind', [
     primaryId: v.optional(node),
   }),
   v.object({ kind: v.literal('del-node'), nodeId: node, drain: flag, shutdown: flag }),
-  v.object({ kind: v.literal('grow'), nodes: v.pipe(v.array(address), v.minLength(1), v.maxLength(1000)), replicas: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100)) }),
+  v.object({ kind: v.literal('grow'), ...newcomers }),
   v.object({ kind: v.literal('shrink'), nodeIds: v.pipe(v.array(node), v.minLength(1), v.maxLength(1000)), shutdown: flag }),
   v.object({ kind: v.literal('replicate'), nodeId: node, primaryId: node }),
   v.object({ kind: v.literal('forget'), nodeId: node }),
   v.object({ kind: v.literal('failover'), nodeId: node, mode: v.picklist(['plain', 'force', 'takeover']) }),
   v.object({ kind: v.literal('restart') }),
   v.object({ kind: v.literal('fix'), givesUpLost: flag }),
+  v.object({ kind: v.literal('create'), ...newcomers }),
+  v.object({
+    kind: v.literal('import'),
+    source: address,
+    way: v.picklist(['live', 'copy', 'move']),
+    db: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100_000))),
+    isSentinel: flag,
+    primaryName: v.optional(words),
+    login,
+  }),
+  v.object({ kind: v.literal('backup'), folder: words }),
+  v.object({ kind: v.literal('restore'), folder: words, replace: flag, renewsTtl: flag, isPartial: flag }),
 ])
 
 const settings = v.object({
@@ -61,8 +78,12 @@ export const tribSchemas = {
   'trib.stop': v.object({ changeId: id }),
   /** Moves keys at most this fast from now on; `null` ends the throttle. */
   'trib.slow': v.object({ changeId: id, keysPerSecond: v.nullable(speed) }),
-  'trib.resume': v.object({ connectionId: id, operationId }),
-  'trib.rollback': v.object({ connectionId: id, operationId }),
+  /** Lets a live import switch over. */
+  'trib.switchOver': v.object({ changeId: id }),
+  'trib.resume': v.object({ connectionId: id, operationId, login }),
+  'trib.rollback': v.object({ connectionId: id, operationId, login }),
+  /** The backups in the app's own folder. */
+  'trib.backups': v.object({}),
   /**
    * The changes of this cluster that this app has started, newest first; the operations that any process left unfinished; and those that have
    * ended, also from a shell.
@@ -77,6 +98,8 @@ export const tribSchemas = {
 /** Seconds that a page waits for an answer, where half a minute is too short: these look at every node, and count keys. */
 export const tribTimeLimitsS = { 'trib.check': 120, 'trib.plan': 120 } as const
 
+export type SourceLogin = NonNullable<v.InferOutput<typeof login>>
+
 export interface TribReport {
   /** Lines in redis-trib's format. */
   readonly lines: readonly string[]
@@ -87,8 +110,18 @@ export interface TribReport {
   readonly astray: readonly NodeAddress[]
 }
 
+/** What is known of each change, whether it runs, was interrupted or has ended. */
+export interface ChangeOrigin {
+  /** The command line that does the same; undefined for operations of earlier releases. */
+  readonly command?: string | undefined
+  /** The connection that started it, with its user; undefined for a shell. */
+  readonly startedBy?: string | undefined
+  /** It can be given up but not taken back: the keys that it has written stay. */
+  readonly keysStay?: boolean | undefined
+}
+
 /** A change that this app is running or has run. */
-export interface ChangeInfo extends ChangeProgress {
+export interface ChangeInfo extends ChangeProgress, ChangeOrigin {
   readonly changeId: string
   readonly connectionId: string
   /** `reshard`, `fix` and so on; `resume` or `rollback` if an interrupted operation is continued. */
@@ -111,7 +144,7 @@ export interface ClientsWait {
 }
 
 /** An operation whose journal has no final entry. */
-export interface UnfinishedOperation {
+export interface UnfinishedOperation extends ChangeOrigin {
   readonly operationId: string
   readonly kind: string
   /** ISO 8601. */
@@ -123,14 +156,12 @@ export interface UnfinishedOperation {
   readonly isUnderWay: boolean
   /** Why it stopped; undefined if its process was killed. */
   readonly failure: string | undefined
-  /** The command line that does the same; undefined for operations of earlier releases. */
-  readonly command: string | undefined
   /** The first of its steps in words, in order. */
   readonly steps: readonly string[]
 }
 
 /** An operation that was carried out or rolled back, by this app or in a shell. */
-export interface EndedOperation {
+export interface EndedOperation extends ChangeOrigin {
   readonly operationId: string
   readonly kind: string
   /** ISO 8601. */
@@ -138,7 +169,8 @@ export interface EndedOperation {
   /** ISO 8601; undefined for operations of earlier releases. */
   readonly endedAt: string | undefined
   readonly outcome: 'done' | 'rolled-back'
-  readonly command: string | undefined
+  /** A live import can be taken back even now. */
+  readonly isReversible?: boolean | undefined
   readonly stepCount: number
   /** The first of its steps in words, in order. */
   readonly steps: readonly string[]
@@ -150,6 +182,8 @@ export interface TribAnswers {
   'trib.execute': ChangeInfo
   'trib.stop': null
   'trib.slow': null
+  'trib.switchOver': null
+  'trib.backups': readonly KnownBackup[]
   'trib.resume': ChangeInfo
   'trib.rollback': ChangeInfo
   'trib.changes': { readonly changes: readonly ChangeInfo[]; readonly unfinished: readonly UnfinishedOperation[]; readonly ended: readonly EndedOperation[] }

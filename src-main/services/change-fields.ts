@@ -17,6 +17,13 @@ export function fieldOfRefusal({ kind }: WantedChange, { code, message }: TribRe
       return code === 'UNREACHABLE' ? 'mode' : undefined
     case 'del-node':
       return code === 'NODE_HAS_SLOTS' ? 'drain' : undefined
+    case 'create':
+      return code === 'TOO_FEW_MASTERS' ? 'replicas' : 'nodes'
+    case 'import':
+      return code === 'NEEDS_FIX' ? undefined : 'source'
+    case 'backup':
+    case 'restore':
+      return code === 'BAD_ARGUMENT' ? 'folder' : undefined
     default:
       return undefined
   }

@@ -2,11 +2,13 @@ import { randomUUID } from 'node:crypto'
 import type { CallAnswers, ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { Emit } from '../contract/session.ts'
-import type { ChangeInfo, EndedOperation, UnfinishedOperation } from '../contract/trib.ts'
+import type { ChangeInfo, ChangeOrigin, SourceLogin } from '../contract/trib.ts'
+import { NetworkPath } from '../explorer/connect/network-path.ts'
 import { restartMember } from '../sandbox/restart-member.ts'
-import { carryOutSaved, ChangeRun, DEFAULT_MOVE_SETTINGS, folderOfJournal, isUnderWay, listAllJournals, makeChange, previewChange, readOperationLog, resumeOperation, rollBackOperation, wordsOfPlan } from '../trib/api.ts'
-import type { ChangeRequest, JournalPlace, JournalState, OperationPlan, RunHandles, RunStart, WantedChange } from '../trib/api.ts'
+import { backupPath, carryOutSaved, ChangeRun, DEFAULT_MOVE_SETTINGS, folderOfJournal, knownBackups, listAllJournals, makeChange, previewChange, readOperationLog, resumeOperation, rollBackOperation, runsWithoutPlan } from '../trib/api.ts'
+import type { ChangeRequest, JournalPlace, OperationPlan, RunHandles, RunStart, WantedChange } from '../trib/api.ts'
 import { fieldOfRefusal } from './change-fields.ts'
+import { endedOf, isAbout, isReversible, originOf, unfinishedOf } from './change-journals.ts'
 import { ClientLatency, nodesConcerned } from './client-latency.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
@@ -15,25 +17,27 @@ import { refusing } from './refusals.ts'
 interface KeptPlan {
   readonly connectionId: string
   readonly wanted: WantedChange
-  /** undefined for `fix`, which makes its plan when it runs. */
+  /** undefined for changes that run without one. */
   readonly plan: OperationPlan | undefined
-  readonly request: Pick<ChangeRequest, 'seed' | 'credentials' | 'path' | 'settings' | keyof JournalPlace | 'command' | 'restartNode'>
+  readonly login: SourceLogin | undefined
+  readonly request: Omit<ChangeRequest, keyof RunHandles>
 }
 
-interface Change {
+interface Change extends ChangeOrigin {
   readonly changeId: string
   readonly connectionId: string
   readonly kind: string
   readonly operationKind: string
   readonly startedAtMs: number
   endedAtMs: number | undefined
+  /** Kept so that a paused import can go on without asking again. It never goes back to a page. */
+  readonly login: SourceLogin | undefined
   readonly run: ChangeRun
   readonly latency: ClientLatency
 }
 
 /** What is about to be started. */
-interface Begun extends Pick<Change, 'connectionId' | 'kind' | 'operationKind'> {
-  /** undefined for `fix`, whose plans follow from one another. */
+interface Begun extends Pick<Change, 'connectionId' | 'kind' | 'operationKind' | 'login'>, ChangeOrigin {
   readonly plan: OperationPlan | undefined
   readonly start: RunStart
 }
@@ -41,8 +45,6 @@ interface Begun extends Pick<Change, 'connectionId' | 'kind' | 'operationKind'> 
 const MOST_PLANS = 50
 const MOST_CHANGES = 50
 const MOST_ENDED = 100
-/** Of each operation in a list. Its record has them all. */
-const MOST_STEPS = 100
 /** How long a running change may take to reach a safe point when the app ends. */
 const CLOSE_MS = 10_000
 
@@ -61,12 +63,14 @@ export class Changes {
   }
 
   /** Plans a change without changing anything, and keeps the plan for {@link execute}. */
-  async plan({ connectionId, wanted, settings }: ValidArgument<'trib.plan'>): Promise<CallAnswers['trib.plan']> {
+  async plan({ connectionId, wanted: typed, settings }: ValidArgument<'trib.plan'>): Promise<CallAnswers['trib.plan']> {
+    const wanted = 'folder' in typed ? { ...typed, folder: backupPath(typed.folder, this.#place) } : typed
+    const login = wanted.kind === 'import' ? wanted.login : undefined
     const moveSettings = { ...DEFAULT_MOVE_SETTINGS, ...settings, replace: settings?.replace === true, moveBigKeys: settings?.moveBigKeys === true }
-    const request = { ...this.#connections.get(connectionId).access, ...this.#place, settings: moveSettings, restartNode: restartMember }
+    const request = { ...this.#requestFor(connectionId, login), settings: moveSettings }
     const { preview, plan } = await refusing(previewChange(wanted, request), (refusal) => fieldOfRefusal(wanted, refusal))
     const planId = randomUUID()
-    this.#plans.set(planId, { connectionId, wanted, plan, request: { ...request, command: preview.command } })
+    this.#plans.set(planId, { connectionId, wanted, plan, login, request: { ...request, command: preview.command } })
     forgetOldest(this.#plans, MOST_PLANS, () => true)
     return { planId, preview }
   }
@@ -75,10 +79,11 @@ export class Changes {
   execute(planId: string): ChangeInfo {
     const kept = this.#plans.get(planId)
     if (kept === undefined) throw new Refusal('NOT_FOUND', 'there is no such plan any more: plan again')
-    const { connectionId, wanted, plan, request } = kept
+    const { connectionId, wanted, plan, request, login } = kept
     this.#connections.getForChange(connectionId)
-    if (plan === undefined && wanted.kind !== 'fix') throw new Refusal('REFUSED', 'there is nothing to do')
-    const info = this.#start({ connectionId, kind: wanted.kind, operationKind: wanted.kind, plan, start: { keysPerSecond: request.settings?.keysPerSecond } }, (handles) =>
+    if (plan === undefined && !runsWithoutPlan(wanted)) throw new Refusal('REFUSED', 'there is nothing to do')
+    const facts = { connectionId, kind: wanted.kind, operationKind: wanted.kind, ...originOf({ ...request, plan }) }
+    const info = this.#start({ ...facts, plan, login, start: { keysPerSecond: request.settings?.keysPerSecond } }, (handles) =>
       plan === undefined ? makeChange(wanted, { ...request, ...handles }) : carryOutSaved(plan, { ...request, ...handles }),
     )
     this.#plans.delete(planId)
@@ -86,14 +91,34 @@ export class Changes {
   }
 
   /** Resumes or rolls back an operation that was interrupted, here or in a shell. */
-  finish(connectionId: string, operationId: string, how: 'resume' | 'rollback'): ChangeInfo {
-    const { credentials, path } = this.#connections.getForChange(connectionId).access
-    const journal = listAllJournals(this.#place).find(({ outcome, header }) => outcome === undefined && header.operationId === operationId)
+  finish({ connectionId, operationId, login: given }: ValidArgument<'trib.resume'>, how: 'resume' | 'rollback'): ChangeInfo {
+    this.#connections.getForChange(connectionId)
+    const journal = listAllJournals(this.#place).find((one) => one.header.operationId === operationId && (one.outcome === undefined || (how === 'rollback' && isReversible(one))))
     if (journal === undefined) throw new Refusal('NOT_FOUND', 'there is no unfinished operation with this name')
+    const login = given ?? [...this.#changes.values()].findLast(({ run }) => run.progress.operationId === operationId)?.login
+    const request = this.#requestFor(connectionId, login)
     const carryOn = how === 'resume' ? resumeOperation : rollBackOperation
     const { plan, settings } = journal.header
     const start = { operationId, stepCount: plan.steps.length, stepsDone: how === 'resume' ? journal.done.size : plan.steps.length - (journal.begun.size - journal.undone.size), keysPerSecond: settings.keysPerSecond }
-    return this.#start({ connectionId, kind: how, operationKind: plan.kind, plan, start }, (handles) => carryOn(operationId, { credentials, path, restartNode: restartMember, ...this.#place, ...handles }))
+    return this.#start({ connectionId, kind: how, operationKind: plan.kind, ...originOf(journal.header), plan, login, start }, (handles) => carryOn(operationId, { ...request, ...handles }))
+  }
+
+  #requestFor(connectionId: string, { servers, sentinels = servers }: SourceLogin = {}): KeptPlan['request'] {
+    const { access, info: { name, username } } = this.#connections.get(connectionId)
+    // A source is outside the cluster, so it has its own path. It shares the guard, because what is sent to it writes to the cluster.
+    const path = new NetworkPath({ guard: access.path?.guard })
+    return {
+      ...access,
+      ...this.#place,
+      sourceAccess: { credentials: servers, path },
+      sentinelAccess: { credentials: sentinels, path },
+      restartNode: restartMember,
+      startedBy: username === undefined ? name : `${name} (${username})`,
+    }
+  }
+
+  get backups(): CallAnswers['trib.backups'] {
+    return knownBackups(this.#place)
   }
 
   /** The run of a change that this app has started. @throws Refusal NOT_FOUND */
@@ -140,7 +165,8 @@ export class Changes {
     clearTimeout(timer)
   }
 
-  #start({ connectionId, kind, operationKind, plan, start }: Begun, act: (handles: RunHandles) => Promise<unknown>): ChangeInfo {
+  #start({ plan, start, ...facts }: Begun, act: (handles: RunHandles) => Promise<unknown>): ChangeInfo {
+    const { connectionId } = facts
     if ([...this.#changes.values()].some((one) => one.connectionId === connectionId && one.run.isRunning)) throw new Refusal('REFUSED', 'another change of this cluster is under way')
     const names = new Map(plan?.nodes.map(({ nodeId, host, port }) => [nodeId, `${host}:${port}`]))
     const tell = (): void => this.#emit('trib.changed', infoOf(change))
@@ -151,7 +177,7 @@ export class Changes {
     }, start)
     const { access, watch } = this.#connections.get(connectionId)
     const latency = new ClientLatency(nodesConcerned(plan, watch.topology), access, tell)
-    const change: Change = { changeId: randomUUID(), connectionId, kind, operationKind, startedAtMs: Date.now(), endedAtMs: undefined, run, latency }
+    const change: Change = { changeId: randomUUID(), ...facts, startedAtMs: Date.now(), endedAtMs: undefined, run, latency }
     this.#changes.set(change.changeId, change)
     forgetOldest(this.#changes, MOST_CHANGES, (one) => !one.run.isRunning)
     return infoOf(change)
@@ -164,7 +190,7 @@ export class Changes {
 }
 
 /** Calls that change a cluster. */
-export function changeCalls(changes: Changes): CallTable<'trib.plan' | 'trib.execute' | 'trib.stop' | 'trib.slow' | 'trib.resume' | 'trib.rollback' | 'trib.changes' | 'trib.log' | 'trib.record'> {
+export function changeCalls(changes: Changes): CallTable<'trib.plan' | 'trib.execute' | 'trib.stop' | 'trib.slow' | 'trib.switchOver' | 'trib.backups' | 'trib.resume' | 'trib.rollback' | 'trib.changes' | 'trib.log' | 'trib.record'> {
   return {
     'trib.plan': (request) => changes.plan(request),
     'trib.execute': ({ planId }) => changes.execute(planId),
@@ -176,35 +202,21 @@ export function changeCalls(changes: Changes): CallTable<'trib.plan' | 'trib.exe
       changes.runOf(changeId).slowTo(keysPerSecond ?? undefined)
       return null
     },
-    'trib.resume': ({ connectionId, operationId }) => changes.finish(connectionId, operationId, 'resume'),
-    'trib.rollback': ({ connectionId, operationId }) => changes.finish(connectionId, operationId, 'rollback'),
+    'trib.switchOver': ({ changeId }) => {
+      changes.runOf(changeId).switchOver()
+      return null
+    },
+    'trib.backups': () => changes.backups,
+    'trib.resume': (request) => changes.finish(request, 'resume'),
+    'trib.rollback': (request) => changes.finish(request, 'rollback'),
     'trib.changes': ({ connectionId }) => changes.listOf(connectionId),
     'trib.log': ({ changeId }) => ({ lines: [...changes.runOf(changeId).lines] }),
     'trib.record': ({ connectionId, operationId, since }) => ({ lines: changes.recordOf(connectionId, operationId).slice(since) }),
   }
 }
 
-function infoOf({ run, latency, ...facts }: Change): ChangeInfo {
+function infoOf({ run, latency, login: _secret, ...facts }: Change): ChangeInfo {
   return { ...facts, clients: latency.seen, ...run.progress }
-}
-
-function isAbout(plan: OperationPlan, members: ReadonlySet<string>): boolean {
-  return plan.nodes.some(({ nodeId }) => members.has(nodeId))
-}
-
-function unfinishedOf({ header, done, isRollingBack, failure }: JournalState, place: JournalPlace): UnfinishedOperation {
-  const { operationId, startedAt, plan, command } = header
-  const isHeld = isUnderWay(folderOfJournal(place, operationId), operationId, plan.nodes.map(({ nodeId }) => nodeId))
-  return { operationId, kind: plan.kind, startedAt, stepCount: plan.steps.length, stepsDone: done.size, isRollingBack, isUnderWay: isHeld, failure, command, steps: firstSteps(plan) }
-}
-
-function endedOf({ header, outcome, endedAt }: JournalState): EndedOperation {
-  const { operationId, startedAt, plan, command } = header
-  return { operationId, kind: plan.kind, startedAt, endedAt, command, outcome: outcome ?? 'done', stepCount: plan.steps.length, steps: firstSteps(plan) }
-}
-
-function firstSteps({ nodes, steps }: OperationPlan): string[] {
-  return wordsOfPlan({ nodes, steps: steps.slice(0, MOST_STEPS) })
 }
 
 function forgetOldest<T>(kept: Map<string, T>, most: number, mayGo: (one: T) => boolean): void {

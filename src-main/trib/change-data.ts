@@ -1,9 +1,9 @@
-import type { Progress } from './event.ts'
+import type { Following, NodeBlock, Progress } from './event.ts'
 import type { SlotRange } from './plan/allocate-slots.ts'
 
 /* Plain data that describes a change of a cluster. It crosses the bridge to the renderer as it is. */
 
-export type ChangeKind = 'reshard' | 'move-slots' | 'rebalance' | 'add-node' | 'del-node' | 'grow' | 'shrink' | 'replicate' | 'forget' | 'failover' | 'restart' | 'fix'
+export type ChangeKind = 'reshard' | 'move-slots' | 'rebalance' | 'add-node' | 'del-node' | 'grow' | 'shrink' | 'replicate' | 'forget' | 'failover' | 'restart' | 'fix' | 'create' | 'import' | 'backup' | 'restore'
 
 /** Slots that would change hands. */
 export interface PlannedMove {
@@ -32,8 +32,12 @@ export interface PlannedBigKey {
 /** What a change would do. Nothing has been done yet. */
 export interface ChangePreview {
   readonly kind: ChangeKind
-  /** Empty when there is nothing to do. */
-  readonly steps: readonly { readonly do: string; readonly words: string }[]
+  /** Each with the commands that it may send. Empty when there is nothing to do. */
+  readonly steps: readonly { readonly do: string; readonly words: string; readonly commands?: string }[]
+  /** How many keys a backup, a restore or an import would take. */
+  readonly keyCount?: number | undefined
+  /** The nodes of a new cluster as they will be. */
+  readonly layout?: readonly NodeBlock[]
   readonly moves: readonly PlannedMove[]
   readonly estimate: { readonly slotCount: number; readonly keyCount: number; readonly sizeBytes: number; readonly estimatedMs: number } | undefined
   /** For each pair of nodes: whether the slots move as a whole (and by which command) or key by key, and why. */
@@ -48,6 +52,17 @@ export interface ChangePreview {
   readonly lines: readonly string[]
   /** The command line that does the same. */
   readonly command: string
+}
+
+/** A folder that can be restored. */
+export interface KnownBackup {
+  readonly name: string
+  readonly folder: string
+  /** It has values that an operation saved before it overwrote or deleted them. */
+  readonly isAside: boolean
+  /** Unix milliseconds. */
+  readonly madeAtMs: number
+  readonly sizeBytes: number
 }
 
 /** How far a change has come, or how it ended. */
@@ -69,6 +84,12 @@ export interface ChangeProgress {
   readonly mostKeysPerSecond: number | undefined
   /** For slots that move as a whole: the state that the server reports, in its own word. */
   readonly migration: { readonly source: string; readonly target: string; readonly state: string } | undefined
+  /** For a live import that has copied everything. */
+  readonly following?: Following | undefined
+  /** A live import waits for the user's word to switch over. */
+  readonly awaitsSwitchOver?: boolean | undefined
+  /** The last thing that it reported as done. */
+  readonly result?: string | undefined
   /** Why it stopped or failed. */
   readonly message: string | undefined
   /** It can be resumed or rolled back. */

@@ -2,16 +2,19 @@ import { textFromBytes } from '../engine/text.ts'
 import { formatAddress } from '../explorer/address.ts'
 import type { ChangePreview, MoveCost, PlannedBigKey } from './change-data.ts'
 import type { ChangeRequest } from './change.ts'
-import { argumentsFor, makeChange, type WantedChange } from './wanted-change.ts'
+import { argumentsFor } from './change-arguments.ts'
+import { makeChange, runsWithoutPlan, type WantedChange } from './wanted-change.ts'
 import type { TribEvent } from './event.ts'
 import type { OperationPlan } from './plan/operation-plan.ts'
+import { commandsOfStep } from './plan/step-commands.ts'
 import { stepWords } from './plan/step-words.ts'
+import type { Step } from './plan/step.ts'
 import { shellLine } from './shell-line.ts'
 import { linesOf } from './transcript/lines.ts'
 
 export interface PreviewedChange {
   readonly preview: ChangePreview
-  /** The plan, to be carried out exactly as shown. Undefined for `fix`, which plans each repair on what the one before it left. */
+  /** The plan, to be carried out exactly as shown. Undefined for changes that run without one. */
   readonly plan: OperationPlan | undefined
 }
 
@@ -26,12 +29,15 @@ export async function previewChange(wanted: WantedChange, request: Omit<ChangeRe
   const nodes = new Map(plans.flatMap((plan) => plan.nodes).map((node) => [node.nodeId, formatAddress(node)]))
   const steps = plans.flatMap((plan) => plan.steps)
   const costs = costsOf(events)
+  const ways = events.filter((event) => event.kind === 'move-way')
   const preview: ChangePreview = {
     kind: wanted.kind,
-    steps: steps.map((step) => ({ do: step.do, words: stepWords(step, (nodeId) => nodes.get(nodeId) ?? nodeId) })),
+    steps: wanted.kind === 'backup' ? [{ do: 'backup', words: `save all keys in ${wanted.folder}`, commands: 'SCAN, DUMP, PTTL' }] : shownSteps(steps, ways, (nodeId) => nodes.get(nodeId) ?? nodeId),
+    keyCount: lastOf(events, 'key-count')?.keyCount,
+    layout: events.filter((event) => event.kind === 'planned-node'),
     moves: steps.flatMap((step) => (step.do === 'move-slots' ? [{ sourceId: step.sourceId, targetId: step.targetId, ranges: step.ranges, cost: costs.get(`${step.sourceId} ${step.targetId}`) }] : [])),
     estimate: lastOf(events, 'estimate'),
-    ways: events.flatMap((event) => (event.kind === 'move-way' ? [event] : [])),
+    ways,
     bigKeys: bigKeysOf(events),
     repairs: events.flatMap((event) => (event.kind === 'repair' ? [{ why: event.why, risk: event.risk }] : [])),
     warnings: events.flatMap((event) => (event.kind === 'warning' ? [event.text] : [])),
@@ -39,7 +45,15 @@ export async function previewChange(wanted: WantedChange, request: Omit<ChangeRe
     lines: events.flatMap(linesOf),
     command: shellLine(argumentsFor(wanted, formatAddress(request.seed), request.settings)),
   }
-  return { preview, plan: wanted.kind === 'fix' ? undefined : plans[0] }
+  return { preview, plan: runsWithoutPlan(wanted) ? undefined : plans[0] }
+}
+
+function shownSteps(steps: readonly Step[], ways: ChangePreview['ways'], nameOf: (nodeId: string) => string): ChangePreview['steps'] {
+  const atomicCommands = new Map(ways.map(({ source, target, command }) => [`${source} ${target}`, command]))
+  return steps.map((step) => {
+    const atomic = step.do === 'move-slots' ? atomicCommands.get(`${nameOf(step.sourceId)} ${nameOf(step.targetId)}`) : undefined
+    return { do: step.do, words: stepWords(step, nameOf), commands: atomic ?? commandsOfStep(step.do) }
+  })
 }
 
 /** By source and target. */

@@ -16,6 +16,7 @@ export interface RunHandles {
   readonly onEvent: TribListener
   readonly signal: AbortSignal
   readonly throttle: Readonly<Throttle>
+  readonly askSwitchOver: () => Promise<boolean>
 }
 
 export interface RunStart extends Partial<Pick<ChangeProgress, 'operationId' | 'stepCount' | 'stepsDone'>> {
@@ -32,6 +33,7 @@ export class ChangeRun {
   }
   private readonly throttle: Throttle
   private readonly abort = new AbortController()
+  private answerSwitchOver: (isWanted: boolean) => void = () => undefined
   private readonly onChange: () => void
   private readonly nameOf: (nodeId: string) => string
 
@@ -69,11 +71,22 @@ export class ChangeRun {
     this.change({ mostKeysPerSecond: keysPerSecond })
   }
 
+  /** Lets a live import switch over as soon as it has copied everything. */
+  switchOver(): void {
+    this.answerSwitchOver(true)
+    this.change({ awaitsSwitchOver: false })
+  }
+
+  private askSwitchOver(): Promise<boolean> {
+    this.change({ awaitsSwitchOver: true })
+    return new Promise((resolve) => (this.answerSwitchOver = resolve))
+  }
+
   private async run(act: (handles: RunHandles) => Promise<unknown>): Promise<void> {
     try {
       // The caller gets the new object before the first event arrives.
       await Promise.resolve()
-      await act({ signal: this.abort.signal, throttle: this.throttle, onEvent: (event) => this.take(event) })
+      await act({ signal: this.abort.signal, throttle: this.throttle, askSwitchOver: () => this.askSwitchOver(), onEvent: (event) => this.take(event) })
       this.change({ status: 'done', lanes: [], isUnfinished: false })
     } catch (error) {
       this.fail(asRefusal(error))
@@ -102,8 +115,15 @@ export class ChangeRun {
         return this.change({ request: undefined, stepsDone: this.state.stepsDone + 1, stepCount: event.stepCount, lanes: this.lanesWithout(event.step) })
       case 'progress': {
         const { kind: _kind, ...moving } = event
-        return this.change({ moving })
+        // A live import that copies again has stopped following for now.
+        return this.change({ moving, following: undefined })
       }
+      case 'following': {
+        const { kind: _kind, ...following } = event
+        return this.change({ following, moving: undefined })
+      }
+      case 'ok':
+        return this.change({ result: event.text })
       case 'slot-moved':
         return this.change({ slotsMoved: this.state.slotsMoved + 1 })
       case 'settling':

@@ -2,6 +2,7 @@ import { formatAddress } from '../explorer/address.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { loadCluster, type ClusterView } from './cluster-view.ts'
 import type { TribEvent, TribListener } from './event.ts'
+import { readNewcomers } from './newcomers.ts'
 import { plannedNodes } from './operation/cluster-plan-view.ts'
 import { moveMs } from './operation/move-pace.ts'
 import { nodeTimeoutMsOf, surveyMove, type MoveEstimate } from './operation/move-survey.ts'
@@ -18,7 +19,7 @@ import { refuseBigKeys } from './mover/big-keys.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from './mover/move-settings.ts'
 import { chooseWay } from './mover/move-way.ts'
 import { reportCheck, type ReportOptions } from './subcommands/check.ts'
-import { asRefusal } from './trib-node.ts'
+import { asRefusal, connectAll, type TribAccess } from './trib-node.ts'
 import { greatest } from '../engine/extremes.ts'
 
 /** What every subcommand that changes a cluster needs. */
@@ -181,9 +182,9 @@ function stepWords(steps: readonly Step[]): string {
 }
 
 /**
- * Carries out a saved plan, if the cluster hasn't changed: each source must still serve the slots it is to give away, and each target must
- * be a primary.
- * @throws TribRefusal BAD_PLAN
+ * Carries out a saved plan, if the cluster hasn't changed: each source must still serve the slots it is to give away, each target must
+ * be a primary, and nodes that join must still be empty.
+ * @throws TribRefusal BAD_PLAN, NOT_EMPTY
  */
 export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
@@ -193,9 +194,23 @@ export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Prom
       return 'planned'
     }
     if (request.confirm !== undefined && !(await request.confirm(`Carry out this plan for ${plan.kind} with ${plan.steps.length} step(s)? (type 'yes' to accept): `))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
+    await refuseUsedNewcomers(plan, view, request)
     await runOperation(plan, request)
     return 'done'
   })
+}
+
+/** A node that was empty when the plan was made may belong to another cluster by now. Meeting it would merge the two. */
+async function refuseUsedNewcomers({ steps, nodes }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {
+  const members = new Set(view.loaded.map(({ myself }) => myself.nodeId))
+  const joining = steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])).filter((nodeId) => !members.has(nodeId))
+  const ids = new Set([...joining, ...steps.flatMap((step) => (step.do === 'fresh-nodes' ? step.nodeIds : []))])
+  const newcomers = await connectAll(nodes.filter(({ nodeId }) => ids.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
+  try {
+    await readNewcomers(newcomers)
+  } finally {
+    for (const node of newcomers) node.close()
+  }
 }
 
 function refuseStale(plan: OperationPlan, view: ClusterView): void {

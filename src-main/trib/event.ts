@@ -45,6 +45,15 @@ export interface Progress {
   readonly leftMs: number | undefined
 }
 
+/** How the cluster follows the server that a live import copies from. */
+export interface Following {
+  readonly keyCount: number
+  readonly changesPerSecond: number
+  readonly waitingCount: number
+  /** The longest that a change had to wait lately. */
+  readonly behindMs: number
+}
+
 /** What happens while a subcommand runs, in order. `linesOf` in transcript/ turns it into redis-trib's lines. */
 export type TribEvent =
   | { readonly kind: 'step'; readonly text: string }
@@ -63,6 +72,8 @@ export type TribEvent =
   | { readonly kind: 'move-estimate'; readonly sourceId: string; readonly targetId: string; readonly slotCount: number; readonly keyCount: number; readonly sizeBytes: number; readonly estimatedMs: number; readonly source: string; readonly bigKeys: readonly BigKey[] }
   /** The total of all moves in a plan. */
   | { readonly kind: 'estimate'; readonly slotCount: number; readonly keyCount: number; readonly sizeBytes: number; readonly estimatedMs: number }
+  /** How many keys a backup, a restore or an import would take. Only dry runs tell it. */
+  | { readonly kind: 'key-count'; readonly keyCount: number }
   /** How the slots of one move will go: key by key, or as a whole by this command. */
   | { readonly kind: 'move-way'; readonly source: string; readonly target: string; readonly slotCount: number; readonly way: 'keys' | 'atomic'; readonly command: string | undefined; readonly why: string }
   /** A server's own slot migration has changed its state. State and message are in the server's words. */
@@ -72,8 +83,7 @@ export type TribEvent =
   /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. */
   | { readonly kind: 'deletion'; readonly node: string; readonly seenAt: string; readonly keys: readonly Bytes[] }
   | ({ readonly kind: 'progress' } & Progress)
-  /** How the cluster follows the server that a live import copies from. `behindMs`: the longest that a change had to wait lately. */
-  | { readonly kind: 'following'; readonly keyCount: number; readonly changesPerSecond: number; readonly waitingCount: number; readonly behindMs: number }
+  | ({ readonly kind: 'following' } & Following)
   /** The journal of the operation that starts now. Resume and rollback take its id. */
   | { readonly kind: 'journal'; readonly operationId: string; readonly path: string }
   | { readonly kind: 'step-begun' | 'step-done' | 'step-undone'; readonly index: number; readonly stepCount: number; readonly step: Step }

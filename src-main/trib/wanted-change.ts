@@ -1,20 +1,24 @@
-import { formatAddress } from '../explorer/address.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { refuseUnfitFolder } from './backup/backup-shelf.ts'
 import type { ChangeRequest } from './change.ts'
-import type { MoveSettings } from './mover/move-settings.ts'
 import type { LoadMeasure } from './operation/slot-loads.ts'
 import type { SlotRange } from './plan/allocate-slots.ts'
 import type { FailoverStep } from './plan/step.ts'
 import { addNode } from './subcommands/add-node.ts'
+import { backup } from './subcommands/backup.ts'
+import { createCluster } from './subcommands/create.ts'
 import { delNode } from './subcommands/del-node.ts'
 import { failOver } from './subcommands/failover.ts'
 import { fix } from './subcommands/fix.ts'
 import { forgetNode } from './subcommands/forget.ts'
 import { grow } from './subcommands/grow.ts'
+import { importLiveFrom } from './subcommands/import-live.ts'
+import { importKeysFrom } from './subcommands/import.ts'
 import { rebalance } from './subcommands/rebalance.ts'
 import { replicateNode } from './subcommands/replicate.ts'
 import { reshard } from './subcommands/reshard.ts'
 import { restartNodes } from './subcommands/restart.ts'
+import { restoreAsOperation } from './subcommands/restore.ts'
 import { shrink } from './subcommands/shrink.ts'
 
 /** What the user wants changed in a cluster, as plain data. Nodes are named by id, the beginning of an id, or host:port. */
@@ -36,12 +40,27 @@ export type WantedChange =
   | { readonly kind: 'restart' }
   /** With `givesUpLost`, the slots of primaries that don't answer are given to others, without their keys. */
   | { readonly kind: 'fix'; readonly givesUpLost?: boolean | undefined }
+  /** Nodes that run and are empty become a cluster, with `replicas` replicas for each primary. */
+  | { readonly kind: 'create'; readonly nodes: readonly NodeAddress[]; readonly replicas: number }
+  | WantedImport
+  | { readonly kind: 'backup'; readonly folder: string }
+  | { readonly kind: 'restore'; readonly folder: string; readonly replace?: boolean | undefined; readonly renewsTtl?: boolean | undefined; readonly isPartial?: boolean | undefined }
+
+/** Keys of a server outside the cluster. Only a live import can ask a sentinel for that server. */
+export interface WantedImport {
+  readonly kind: 'import'
+  readonly source: NodeAddress
+  readonly way: 'live' | 'copy' | 'move'
+  readonly db?: number | undefined
+  readonly isSentinel?: boolean | undefined
+  readonly primaryName?: string | undefined
+}
 
 /**
  * Makes the change, or with `isDryRun` only shows what it would do.
  * @throws TribRefusal
  */
-export function makeChange(wanted: WantedChange, request: ChangeRequest): Promise<unknown> {
+export async function makeChange(wanted: WantedChange, request: ChangeRequest): Promise<unknown> {
   switch (wanted.kind) {
     case 'reshard':
       return reshard({ ...request, slotCount: wanted.slotCount, to: wanted.to, from: wanted.from })
@@ -67,54 +86,24 @@ export function makeChange(wanted: WantedChange, request: ChangeRequest): Promis
       return restartNodes(request)
     case 'fix':
       return fix({ ...request, withUnreachable: wanted.givesUpLost })
+    case 'create':
+      return createCluster({ ...request, nodes: wanted.nodes, replicas: wanted.replicas })
+    case 'import':
+      return importAsWanted(wanted, request)
+    case 'backup':
+      refuseUnfitFolder(wanted.folder)
+      return backup({ ...request, folder: wanted.folder })
+    case 'restore':
+      return restoreAsOperation({ ...request, ...wanted })
   }
 }
 
-/** The kinds that may move slots, and so take settings for it. */
-const MOVING: ReadonlySet<WantedChange['kind']> = new Set(['reshard', 'move-slots', 'rebalance', 'del-node', 'grow', 'shrink', 'fix'])
-
-/** The arguments of `slotscope trib` that do the same. */
-export function argumentsFor(wanted: WantedChange, seed: string, settings?: MoveSettings): string[] {
-  const [name = '', ...rest] = ownArguments(wanted, seed)
-  return [name, ...(settings !== undefined && MOVING.has(wanted.kind) ? settingArguments(settings) : []), ...rest]
+function importAsWanted({ source, way, db = 0, isSentinel = false, primaryName }: WantedImport, request: ChangeRequest): Promise<unknown> {
+  if (way === 'live') return importLiveFrom({ ...request, source: { address: source, isSentinel, name: primaryName, db } })
+  return importKeysFrom({ ...request, source, db, copy: way === 'copy' })
 }
 
-function settingArguments({ migration = 'auto', keysPerSecond, replace, moveBigKeys }: MoveSettings): string[] {
-  return [
-    ...(migration === 'auto' ? [] : ['--migration', migration]),
-    ...(keysPerSecond === undefined ? [] : ['--throttle', String(keysPerSecond)]),
-    ...(replace ? ['--replace'] : []),
-    ...(moveBigKeys ? ['--move-big-keys'] : []),
-  ]
-}
-
-function ownArguments(wanted: WantedChange, seed: string): string[] {
-  switch (wanted.kind) {
-    case 'reshard':
-      return ['reshard', '--from', wanted.from.join(','), '--to', wanted.to, '--slots', String(wanted.slotCount), seed]
-    case 'move-slots':
-      return ['reshard', '--ranges', wanted.ranges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(','), '--to', wanted.to, seed]
-    case 'rebalance': {
-      const options = [['--by', wanted.by], ['--threshold', wanted.thresholdPercent]].flatMap(([name, value]) => (value === undefined ? [] : [String(name), String(value)]))
-      return ['rebalance', ...options, ...(wanted.useEmptyPrimaries === true ? ['--use-empty-masters'] : []), ...(wanted.weights ?? []).flatMap((weight) => ['--weight', weight]), seed]
-    }
-    case 'add-node':
-      return ['add-node', ...(wanted.asReplica === true ? ['--slave'] : []), ...(wanted.primaryId === undefined ? [] : ['--master-id', wanted.primaryId]), `${wanted.host}:${wanted.port}`, seed]
-    case 'del-node':
-      return ['del-node', ...(wanted.drain === true ? ['--drain'] : []), ...(wanted.shutdown === true ? ['--shutdown'] : []), seed, wanted.nodeId]
-    case 'grow':
-      return ['grow', '--replicas', String(wanted.replicas), seed, ...wanted.nodes.map(formatAddress)]
-    case 'shrink':
-      return ['shrink', ...(wanted.shutdown === true ? ['--shutdown'] : []), seed, ...wanted.nodeIds]
-    case 'replicate':
-      return ['replicate', seed, wanted.nodeId, wanted.primaryId]
-    case 'forget':
-      return ['forget', seed, wanted.nodeId]
-    case 'failover':
-      return ['failover', ...(wanted.mode === 'plain' ? [] : [`--${wanted.mode}`]), seed, wanted.nodeId]
-    case 'restart':
-      return ['restart', seed]
-    case 'fix':
-      return ['fix', ...(wanted.givesUpLost === true ? ['--fix-with-unreachable-masters'] : []), seed]
-  }
+/** Whether a change has no plan to keep: `fix` plans each repair on what the one before it left, and a backup only reads. */
+export function runsWithoutPlan({ kind }: WantedChange): boolean {
+  return kind === 'fix' || kind === 'backup'
 }

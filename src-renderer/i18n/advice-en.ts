@@ -22,6 +22,8 @@ export const adviceEn = {
   /** What is wrong with a cluster, and what that means. */
   matters: {
     'primary-failed': (letter: string, count: string) => `The primary of shard ${letter} has failed, and no replica has taken over. Its ${count} slots are not served.`,
+    blank: () => 'This server is empty and belongs to no cluster yet.',
+    'slots-uncovered': (_about: string, count: string) => `${count === '1' ? 'A slot has' : `${count} slots have`} no owner. By default, a cluster refuses all keys until every slot has one.`,
     'slots-open': (_slot: string, count: string) => `${count === '1' ? 'A slot is' : `${count} slots are`} marked as migrating, but not moving. Some commands for their keys may be refused.`,
     'replica-behind': (address: string) => `${address} has lost the link to its primary. It misses all new writes.`,
     'no-replica': (letter: string, count: string) => (count === '1' ? `Shard ${letter} has no replica, so nobody can take over if its primary fails.` : `${count} shards have no replica, so nobody can take over if their primaries fail.`),

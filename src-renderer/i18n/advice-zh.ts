@@ -24,6 +24,8 @@ export const adviceZh: Wording<typeof adviceEn> = {
   },
   matters: {
     'primary-failed': (letter, count) => `分片 ${letter} 的主节点已下线，没有副本接管，它的 ${count} 个槽目前无人服务。`,
+    blank: () => '这台服务器是空的，还不属于任何集群。',
+    'slots-uncovered': (_about, count) => `有 ${count} 个槽未分配。默认情况下，所有槽都分配之前，集群会拒绝访问任何键。`,
     'slots-open': (_slot, count) => `有 ${count} 个槽标记为正在迁移，但没有进展。访问其中的键时，部分命令可能被拒绝。`,
     'replica-behind': (address) => `${address} 与主节点的连接已断开。它收不到新的写入。`,
     'no-replica': (letter, count) => `${count === '1' ? `分片 ${letter} ` : `${count} 个分片`}没有副本，主节点发生故障时无人接管。`,

@@ -1,10 +1,12 @@
 import { formatBytes, formatCount, formatDuration } from '../model/quantities.ts'
+import { jobsEn } from './jobs-en.ts'
 
 /* Texts about changing a cluster. */
 
 const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${formatCount(count)} ${many}`)
 
 export const changesEn = {
+  jobs: jobsEn,
   changes: {
     titles: {
       reshard: 'Move slots',
@@ -21,6 +23,7 @@ export const changesEn = {
       fix: 'Repair the cluster',
       create: 'Create a cluster',
       import: 'Import keys',
+      backup: 'Back up',
       restore: 'Restore a backup',
       'set-timeout': 'Set the node timeout',
     } as Readonly<Record<string, string>>,
@@ -40,6 +43,7 @@ export const changesEn = {
       shutdown: 'Remove and shut down for good',
       forget: 'Forget this node for good',
       givesUpLost: 'Repair, and give up the lost keys',
+      overwrite: 'Restore and overwrite',
     },
     map: {
       now: 'Now',
@@ -66,6 +70,13 @@ export const changesEn = {
       leaves: 'Clients that are connected to the node lose that connection, and go to the others.',
       restarted: 'Each node closes its connections when its turn comes, and clients go to the others. A replica takes over from each primary first; its writes wait for that, usually for much less than a second.',
       patient: 'Until it is done, nodes wait longer before they call one another failed.',
+      live: 'Clients go on using the old server while the cluster follows every change. When you switch over, writes wait for a moment, and then the old servers refuse them.',
+      copy: 'The old server keeps its keys. What clients write there after a key was copied does not reach the cluster.',
+      move: 'Each key is deleted at the old server once the cluster has it, so clients of that server no longer find it.',
+      clusterClients: 'Applications need a cluster client afterwards. Keys that one command uses together need the same hash tag.',
+      scanned: 'The primaries have more to do, and go on serving. Each key is saved as it is when its turn comes, so this is not a snapshot of one moment.',
+      kept: 'Keys that the cluster has already stay as they are.',
+      overwritten: 'Keys that the cluster has already get their value from the backup. Their present values are saved first, and can be restored like a backup.',
       nothing: 'Nothing.',
     },
     bigKey: (key: string, slot: number, node: string, bytes: number, ms: number) => `“${key}” (${formatBytes(bytes)}, slot ${slot}) stops ${node} and its new node for about ${formatDuration(ms)}.`,
@@ -130,6 +141,7 @@ export const changesEn = {
       pause: 'Pause',
       goOn: 'Go on',
       takeBack: 'Take back',
+      giveUp: 'Give up',
       details: 'Details',
       interrupted: 'Interrupted',
       paused: 'Paused',
@@ -137,19 +149,21 @@ export const changesEn = {
       elsewhere: 'Under way in another program',
       goingBack: 'Being taken back',
       others: (count: number) => `and ${count} more`,
-      finishTitle: { resume: 'Go on with it?', rollback: 'Take it back?' },
+      finishTitle: { goOn: 'Go on with it?', takeBack: 'Take it back?', giveUp: 'Give it up? The keys written so far stay.' },
     },
     ended: {
       done: (title: string) => `${title}: done`,
       rolledBack: (title: string) => `${title}: taken back`,
+      givenUp: (title: string) => `${title}: given up. The keys written so far stay`,
       stopped: (title: string) => `${title}: paused`,
       failed: (title: string) => `${title}: failed`,
     },
     history: {
       none: 'No changes yet',
       noneHint: 'What changes this cluster from here or by trib in a shell is listed here, with its steps and commands.',
-      state: { running: 'running', elsewhere: 'running elsewhere', unfinished: 'unfinished', done: 'done', 'rolled-back': 'taken back', failed: 'failed' },
+      state: { running: 'running', elsewhere: 'running elsewhere', unfinished: 'unfinished', done: 'done', 'rolled-back': 'taken back', 'given-up': 'given up', failed: 'failed' },
       choose: 'Choose a change to see what it did.',
+      startedBy: 'Connection',
       started: 'Started',
       ended: 'Ended',
       took: 'Took',

@@ -1,10 +1,12 @@
 import { formatBytes, formatCount, formatDuration } from '../model/quantities.ts'
 import type { changesEn } from './changes-en.ts'
 import type { Wording } from './en.ts'
+import { jobsZh } from './jobs-zh.ts'
 
 /* 更改集群的文字。 */
 
 export const changesZh: Wording<typeof changesEn> = {
+  jobs: jobsZh,
   changes: {
     titles: {
       reshard: '迁移槽',
@@ -21,6 +23,7 @@ export const changesZh: Wording<typeof changesEn> = {
       fix: '修复集群',
       create: '创建集群',
       import: '导入键',
+      backup: '备份',
       restore: '恢复备份',
       'set-timeout': '设置节点超时',
     },
@@ -40,6 +43,7 @@ export const changesZh: Wording<typeof changesEn> = {
       shutdown: '移除并永久关闭',
       forget: '永久忘记此节点',
       givesUpLost: '修复，并放弃丢失的键',
+      overwrite: '恢复并覆盖',
     },
     map: {
       now: '现在',
@@ -66,6 +70,13 @@ export const changesZh: Wording<typeof changesEn> = {
       leaves: '连接到该节点的客户端会断开，并转向其他节点。',
       restarted: '轮到每个节点时，它会关闭连接，客户端转到其他节点。主节点重启前先由副本接替，期间写入会短暂等待，通常远不到一秒。',
       patient: '完成之前，各节点会等待更久才判定彼此已下线。',
+      live: '客户端继续使用原服务器，集群同步每一项变更。切换时写入会等待片刻，之后原服务器将拒绝写入。',
+      copy: '原服务器保留它的键。某个键复制之后，客户端在原服务器上对它的写入不会到达集群。',
+      move: '每个键到达集群后就会从原服务器删除，原服务器的客户端将找不到它。',
+      clusterClients: '之后应用需要使用集群客户端。同一条命令中的多个键需要有相同的哈希标签。',
+      scanned: '主节点的负载会增加，但服务不中断。每个键按读到它时的值保存，因此这不是某一时刻的快照。',
+      kept: '集群中已有的键保持不变。',
+      overwritten: '集群中已有的键会改为备份中的值。它们现在的值会先保存下来，可以像备份一样恢复。',
       nothing: '不会注意到任何变化。',
     },
     bigKey: (key, slot, node, bytes, ms) => `“${key}”（${formatBytes(bytes)}，槽 ${slot}）会使 ${node} 和它的新节点停顿约 ${formatDuration(ms)}。`,
@@ -103,7 +114,7 @@ export const changesZh: Wording<typeof changesEn> = {
       modes: { plain: '与主节点协调', force: '不经主节点', takeover: '不经任何节点' },
       modeHints: { plain: '不会丢失写入', force: '用于主节点没有响应时；由其他主节点投票', takeover: '用于大多数主节点都已失效时' },
       givesUpLost: '放弃没有响应的主节点上的键。其他节点会接管它们的槽，但槽是空的。',
-      pace: '每秒最多迁移的键数',
+      pace: '每秒最多处理的键数',
       noLimit: '不限',
       migration: '方式',
       migrations: { auto: '尽可能整体迁移', atomic: '只整体迁移', keys: '逐键迁移' },
@@ -130,6 +141,7 @@ export const changesZh: Wording<typeof changesEn> = {
       pause: '暂停',
       goOn: '继续',
       takeBack: '撤回',
+      giveUp: '放弃',
       details: '详情',
       interrupted: '已中断',
       paused: '已暂停',
@@ -137,19 +149,21 @@ export const changesZh: Wording<typeof changesEn> = {
       elsewhere: '正在另一个程序中进行',
       goingBack: '正在撤回',
       others: (count) => `还有 ${count} 项`,
-      finishTitle: { resume: '继续执行？', rollback: '撤回？' },
+      finishTitle: { goOn: '继续执行？', takeBack: '撤回？', giveUp: '放弃？已写入的键会保留。' },
     },
     ended: {
       done: (title) => `${title}：已完成`,
       rolledBack: (title) => `${title}：已撤回`,
+      givenUp: (title) => `${title}：已放弃，已写入的键会保留`,
       stopped: (title) => `${title}：已暂停`,
       failed: (title) => `${title}：失败`,
     },
     history: {
       none: '还没有更改',
       noneHint: '从这里或在 shell 中用 trib 对此集群所做的更改会列在这里，包括步骤和命令。',
-      state: { running: '进行中', elsewhere: '在别处进行中', unfinished: '未完成', done: '已完成', 'rolled-back': '已撤回', failed: '失败' },
+      state: { running: '进行中', elsewhere: '在别处进行中', unfinished: '未完成', done: '已完成', 'rolled-back': '已撤回', 'given-up': '已放弃', failed: '失败' },
       choose: '选择一项更改，查看它做了什么。',
+      startedBy: '连接',
       started: '开始时间',
       ended: '结束时间',
       took: '用时',

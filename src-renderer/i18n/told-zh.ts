@@ -1,4 +1,5 @@
 import { CHANGES } from './told-changes-zh.ts'
+import { JOBS } from './told-jobs-zh.ts'
 import { type Rule, translated } from './told-rules.ts'
 import { troubleZh } from './trouble-zh.ts'
 
@@ -80,6 +81,7 @@ const FINDINGS: readonly Rule[] = [
   [/^Node (\S+) is still joining \(handshake\)\.$/, (node) => `节点 ${node} 仍在加入集群（握手中）。`],
   [/^Node (\S+) \(\w+\) is marked as failed \(FAIL\)\.$/, (node) => `节点 ${node} 已被集群标记为已下线（FAIL）。`],
   [/^Node (\w+) has no known address\.$/, (node) => `节点 ${node} 的地址未知。`],
+  [/^Sorry, can't connect to node \S+ +(.+)$/s, (why) => toldZh(why)],
   [/^Sorry, can't connect to node (\S+)$/, (node) => `无法连接节点 ${node}。`],
   [/^Node (\S+) \(\w+\) is not at its address any more\.$/, (node) => `节点 ${node} 已不在其地址上。`],
   [/^Nodes don't agree about configuration!$/, '各节点的配置不一致。'],
@@ -134,7 +136,7 @@ const DEEDS: readonly Rule[] = [
   [/^This is no list of Slotscope connections\.$/, '这不是 Slotscope 的连接列表。'],
 ]
 
-const RULES: readonly Rule[] = [...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...DEEDS, ...CHANGES]
+const RULES: readonly Rule[] = [...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...DEEDS, ...CHANGES]
 
 /** Translates a reason. Returns the text unchanged where there is no translation. */
 export function toldZh(text: string): string {

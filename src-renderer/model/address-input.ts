@@ -30,6 +30,12 @@ export function parseAddressInput(text: string): AddressInput | undefined {
   return more.length === 0 ? first : { ...first, more: more.map((one) => ({ host: one!.host, port: one!.port })) }
 }
 
+/** Every address in a list that is separated by commas or blanks, however long it is. @returns undefined if one of them is no address */
+export function parseAddressList(text: string): { host: string; port: number }[] | undefined {
+  const read = (text.match(ONE) ?? []).flatMap((part) => part.trim().split(/(?<=\d)[\s;；]+/)).filter((part) => part !== '').map(parseOne)
+  return read.every((one) => one !== undefined) ? read.map(({ host, port }) => ({ host, port })) : undefined
+}
+
 function parseOne(trimmed: string): AddressInput | undefined {
   if (/^(redis|valkey)s?:\/\//i.test(trimmed)) return parseUri(trimmed)
   // CLUSTER NODES appends the bus port: `10.0.0.1:7000@17000`.

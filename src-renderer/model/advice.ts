@@ -2,10 +2,11 @@ import type { Shard, TopologyNode } from '../../src-main/contract/model.ts'
 import { type Deed, isGone, isWell, type Scene } from './deed.ts'
 import { sandboxDeeds } from './deeds.ts'
 import { addReplica, failover, handOver, plan, rebalance, removeNode, replicate } from './deed-plans.ts'
+import { create, isBlank } from './jobs.ts'
 import { slotMoves } from './slot-moves.ts'
 import { SLOT_COUNT } from './slot-ranges.ts'
 
-export type AdviceName = 'primary-failed' | 'slots-open' | 'replica-behind' | 'no-replica' | 'slots-uneven' | 'no-slots' | 'one-host'
+export type AdviceName = 'blank' | 'primary-failed' | 'slots-uncovered' | 'slots-open' | 'replica-behind' | 'no-replica' | 'slots-uneven' | 'no-slots' | 'one-host'
 
 /** Something about a cluster that should not stay as it is, and what mends it. */
 export interface Advice {
@@ -30,7 +31,8 @@ const UNEVEN_FROM_PERCENT = 20
 /** The most urgent first. */
 export function adviceFor(scene: AdviceScene): Advice[] {
   if (scene.topology.kind !== 'cluster' || !scene.mayChange) return []
-  const urgent = [...failedPrimaries(scene), ...openSlots(scene)]
+  if (isBlank(scene)) return [advice('blank', '', [create(scene)])]
+  const urgent = [...failedPrimaries(scene), ...uncoveredSlots(scene), ...openSlots(scene)]
   // Slots can't be evened out before.
   return [...urgent, ...brokenReplicas(scene), ...bareShards(scene), ...(urgent.length > 0 ? [] : unevenSlots(scene)), ...sharedHosts(scene)]
 }
@@ -58,6 +60,11 @@ function startAgain(nodeIds: readonly string[], scene: AdviceScene): Deed | unde
 
 function isLost(node: TopologyNode | undefined): boolean {
   return node !== undefined && isGone(node)
+}
+
+function uncoveredSlots({ topology }: AdviceScene): Advice[] {
+  const count = SLOT_COUNT - topology.shards.reduce((sum, { slotCount }) => sum + slotCount, 0)
+  return count <= 0 ? [] : [advice('slots-uncovered', '', [{ name: 'repair', act: plan({ kind: 'fix' }) }], count)]
 }
 
 function openSlots({ topology, labSlot }: AdviceScene): Advice[] {

@@ -4,9 +4,14 @@ import type { ChangePreview } from '../../src-main/contract/trib.ts'
 export type WantedChange = CallArgument<'trib.plan'>['wanted']
 
 /** What clients of the cluster notice of a change. */
-export type ChangeEffect = 'asked' | 'whole' | 'paused' | 'forced' | 'unvoted' | 'copied' | 'leaves' | 'patient' | 'restarted' | 'nothing'
+export type ChangeEffect = 'asked' | 'whole' | 'paused' | 'forced' | 'unvoted' | 'copied' | 'leaves' | 'patient' | 'restarted' | 'nothing' | JobEffect
+type JobEffect = 'live' | 'copy' | 'move' | 'clusterClients' | 'scanned' | 'kept' | 'overwritten'
 
 export function effectsOf(wanted: WantedChange, { steps, ways, moves }: Pick<ChangePreview, 'steps' | 'ways' | 'moves'>): ChangeEffect[] {
+  if (wanted.kind === 'create') return []
+  if (wanted.kind === 'import') return [wanted.way, 'kept', 'clusterClients']
+  if (wanted.kind === 'backup') return ['scanned']
+  if (wanted.kind === 'restore') return [wanted.replace === true ? 'overwritten' : 'kept']
   const does = (...kinds: readonly string[]): boolean => steps.some((step) => kinds.includes(step.do))
   const isWhole = ways.some(({ way }) => way === 'atomic')
   const failover = { plain: 'paused', force: 'forced', takeover: 'unvoted' } as const
@@ -26,7 +31,7 @@ export function effectsOf(wanted: WantedChange, { steps, ways, moves }: Pick<Cha
 }
 
 /** What can't be taken back. The button names it. */
-export type GraveDeed = 'takeover' | 'shutdown' | 'forget' | 'givesUpLost'
+export type GraveDeed = 'takeover' | 'shutdown' | 'forget' | 'givesUpLost' | 'overwrite'
 
 export function graveDeedOf(wanted: WantedChange): GraveDeed | undefined {
   switch (wanted.kind) {
@@ -39,6 +44,8 @@ export function graveDeedOf(wanted: WantedChange): GraveDeed | undefined {
       return wanted.shutdown === true ? 'shutdown' : undefined
     case 'fix':
       return wanted.givesUpLost === true ? 'givesUpLost' : undefined
+    case 'restore':
+      return wanted.replace === true ? 'overwrite' : undefined
     default:
       return undefined
   }

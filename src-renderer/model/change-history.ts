@@ -1,8 +1,8 @@
 import type { CallAnswers } from '../../src-main/contract/contract.ts'
-import type { ChangeInfo, EndedOperation, UnfinishedOperation } from '../../src-main/contract/trib.ts'
+import type { ChangeInfo, ChangeOrigin, EndedOperation, UnfinishedOperation } from '../../src-main/contract/trib.ts'
 import { isUnderWay } from './change-progress.ts'
 
-export type HistoryState = 'running' | 'elsewhere' | 'unfinished' | 'done' | 'rolled-back' | 'failed'
+export type HistoryState = 'running' | 'elsewhere' | 'unfinished' | 'done' | 'rolled-back' | 'given-up' | 'failed'
 
 /** A change of a cluster, from its journal, or as this app remembers it. */
 export interface HistoryEntry {
@@ -18,6 +18,9 @@ export interface HistoryEntry {
   /** The first of them, in English. */
   readonly steps: readonly string[]
   readonly command: string | undefined
+  readonly startedBy?: string | undefined
+  /** It is done, and can still be taken back. */
+  readonly isReversible?: boolean | undefined
   /** Why it stopped; in English. */
   readonly message: string | undefined
   readonly isRollingBack: boolean
@@ -28,20 +31,31 @@ export function historyOf({ changes, unfinished, ended }: CallAnswers['trib.chan
   const open = unfinished.map((operation): HistoryEntry => ({
     ...ofJournal(operation, changes), state: operation.isUnderWay ? 'elsewhere' : 'unfinished', endedAtMs: undefined, message: operation.failure, isRollingBack: operation.isRollingBack,
   }))
-  const over = ended.map((operation): HistoryEntry => ({ ...ofJournal(operation, changes), state: operation.outcome, endedAtMs: operation.endedAt === undefined ? undefined : Date.parse(operation.endedAt), message: undefined, isRollingBack: false }))
+  const over = ended.map((operation): HistoryEntry => ({
+    ...ofJournal(operation, changes),
+    state: operation.outcome === 'done' ? 'done' : undoneState(operation),
+    endedAtMs: operation.endedAt === undefined ? undefined : Date.parse(operation.endedAt),
+    message: undefined,
+    isRollingBack: false,
+    isReversible: operation.isReversible,
+  }))
   const journalled = new Set([...open, ...over].map(({ operationId }) => operationId))
   const others = changes.filter(({ operationId }) => operationId === undefined || !journalled.has(operationId)).map(ofChange)
   const rest = [...over, ...others.filter(({ state }) => state !== 'running')].sort((a, b) => b.startedAtMs - a.startedAtMs)
   return [...others.filter(({ state }) => state === 'running'), ...open, ...rest]
 }
 
-function ofJournal({ operationId, kind, startedAt, steps, stepCount, command }: EndedOperation | UnfinishedOperation, changes: readonly ChangeInfo[]) {
+function undoneState({ keysStay }: ChangeOrigin): HistoryState {
+  return keysStay === true ? 'given-up' : 'rolled-back'
+}
+
+function ofJournal({ operationId, kind, startedAt, steps, stepCount, command, startedBy }: EndedOperation | UnfinishedOperation, changes: readonly ChangeInfo[]) {
   const changeId = changes.find((change) => change.operationId === operationId)?.changeId
-  return { id: operationId, operationId, changeId, kind, startedAtMs: Date.parse(startedAt), stepCount, steps, command }
+  return { id: operationId, operationId, changeId, kind, startedAtMs: Date.parse(startedAt), stepCount, steps, command, startedBy }
 }
 
 function ofChange({ changeId, operationId, operationKind, status, startedAtMs, endedAtMs, message, kind, ...change }: ChangeInfo): HistoryEntry {
-  const state = isUnderWay({ status }) ? 'running' : status === 'done' ? (kind === 'rollback' ? 'rolled-back' : 'done') : 'failed'
+  const state = isUnderWay({ status }) ? 'running' : status === 'done' ? (kind === 'rollback' ? undoneState(change) : 'done') : status === 'stopped' && operationId === undefined ? 'given-up' : 'failed'
   const steps = change.step === undefined ? [] : [change.step]
-  return { id: operationId ?? changeId, operationId, changeId, kind: operationKind, state, startedAtMs, endedAtMs, stepCount: steps.length, steps, command: undefined, message, isRollingBack: kind === 'rollback' }
+  return { id: operationId ?? changeId, operationId, changeId, kind: operationKind, state, startedAtMs, endedAtMs, stepCount: steps.length, steps, command: change.command, startedBy: change.startedBy, message, isRollingBack: kind === 'rollback' }
 }

@@ -6,7 +6,7 @@ export function isUnderWay({ status }: Pick<ChangeInfo, 'status'>): boolean {
 
 /** How much of a change is done, from 0 to 1. */
 export function shareDone({ moving, stepsDone, stepCount }: Pick<ChangeInfo, 'moving' | 'stepsDone' | 'stepCount'>): number {
-  const [done, all] = moving === undefined || moving.slotCount === 0 ? [stepsDone, stepCount] : moving.keyCount > 0 ? [moving.keysDone, moving.keyCount] : [moving.slotsDone, moving.slotCount]
+  const [done, all] = moving === undefined || moving.slotCount + moving.keyCount === 0 ? [stepsDone, stepCount] : moving.keyCount > 0 ? [moving.keysDone, moving.keyCount] : [moving.slotsDone, moving.slotCount]
   return all === 0 ? 0 : Math.min(1, done / all)
 }
 

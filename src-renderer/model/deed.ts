@@ -34,6 +34,10 @@ export type DeedName =
   | 'reshard'
   /** One node after the other, while clients go on. */
   | 'restart-all'
+  | 'create'
+  | 'import'
+  | 'backup'
+  | 'restore'
   | 'repair'
   | 'check'
   | 'sentinel-failover'

@@ -1,6 +1,7 @@
 import type { Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
 import { type Choice, type Deed, type DeedName, isGone, isWell, type Scene, slotsOf } from './deed.ts'
 import { addReplica, failover, forget, grow, handOver, handSlots, plan, rebalance, removeNode, removeShard, replicate, reshard, shrink, spreadSlots } from './deed-plans.ts'
+import { create, isBlank, KEY_JOBS } from './jobs.ts'
 import { nodeDeeds as deedsOfSandboxNode } from './node-deeds.ts'
 
 /* Which deeds there are for a node, a shard and a cluster. Menus, buttons, the palette and advice all read these lists. */
@@ -14,6 +15,7 @@ export function nodeDeeds(node: TopologyNode, scene: Scene): Deed[] {
 function memberDeeds(node: TopologyNode, scene: Scene): Deed[] {
   if (isGone(node)) return [forget(node, scene)]
   if (!isWell(node)) return []
+  if (isBlank(scene)) return [create(scene)]
   if (node.role === 'replica') return [{ name: 'promote', act: failover(node, scene) }, replicate(node, scene), removeNode(node, scene)]
   if (node.role !== 'primary') return []
   if (slotsOf(node.nodeId, scene) === 0) return [{ name: 'take-slots', act: plan({ kind: 'rebalance', useEmptyPrimaries: true }) }, replicate(node, scene), addReplica(scene, node.nodeId), removeNode(node, scene)]
@@ -37,7 +39,9 @@ export function clusterDeeds(scene: Scene): Deed[] {
   const { topology, mayChange } = scene
   if (topology.kind !== 'cluster') return mayChange ? sentinelDeeds(topology) : []
   const check: Deed = { name: 'check', act: { do: 'check' } }
-  return mayChange ? [grow(scene), rebalance(scene), shrink(scene), reshard(scene), { name: 'restart-all', act: plan({ kind: 'restart' }) }, { name: 'repair', act: plan({ kind: 'fix' }) }, check] : [check]
+  if (!mayChange) return [check]
+  if (isBlank(scene)) return [create(scene), check]
+  return [grow(scene), rebalance(scene), shrink(scene), reshard(scene), { name: 'restart-all', act: plan({ kind: 'restart' }) }, { name: 'repair', act: plan({ kind: 'fix' }) }, ...KEY_JOBS, check]
 }
 
 /** Deeds for nodes, as long as none is selected: each asks for its node first. */

@@ -26,9 +26,10 @@ export class AdviceBoard {
   }
 
   shown(connectionId: string, advice: readonly Advice[]): Advice[] {
-    return advice.filter(({ id }) => {
+    return advice.filter(({ id, name }) => {
       const key = keyOf(connectionId, id)
-      return !this.#putAway.has(key) && this.#nowMs - (this.#since[key] ?? Number.MAX_SAFE_INTEGER) >= CALM_MS
+      // An empty server stays empty, so there is nothing to wait for.
+      return !this.#putAway.has(key) && (name === 'blank' || this.#nowMs - (this.#since[key] ?? Number.MAX_SAFE_INTEGER) >= CALM_MS)
     })
   }
 

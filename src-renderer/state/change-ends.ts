@@ -10,6 +10,15 @@ interface Around {
   readonly notices: Notices
 }
 
+/** What these have done can't be seen in the picture of the cluster. */
+const TELL_RESULT: readonly string[] = ['backup', 'restore']
+
+function endOf({ status, kind, keysStay }: ChangeInfo): keyof Messages['changes']['ended'] {
+  if (status !== 'done') return status === 'stopped' ? 'stopped' : 'failed'
+  if (kind !== 'rollback') return 'done'
+  return keysStay === true ? 'givenUp' : 'rolledBack'
+}
+
 /** Tells that a change is over; also as a notification of the system, if the user looks elsewhere and has allowed them. */
 export function tellEnded(change: ChangeInfo, { connections, messages, notices }: Around): void {
   const text = messages.changes
@@ -17,8 +26,9 @@ export function tellEnded(change: ChangeInfo, { connections, messages, notices }
   const name = connections.list.find(({ connectionId }) => connectionId === change.connectionId)?.name ?? ''
   const tookMs = (change.endedAtMs ?? change.startedAtMs) - change.startedAtMs
   const isGood = change.status === 'done'
-  const words = text.ended[isGood && change.kind === 'rollback' ? 'rolledBack' : isGood ? 'done' : change.status === 'stopped' ? 'stopped' : 'failed'](title)
-  const detail = isGood ? `${name} · ${formatDuration(tookMs)}` : messages.told(change.message ?? '')
+  const words = text.ended[endOf(change)](title)
+  const result = change.result !== undefined && TELL_RESULT.includes(change.operationKind) ? [messages.told(change.result)] : []
+  const detail = isGood ? [name, formatDuration(tookMs), ...result].join(' · ') : messages.told(change.message ?? '')
   // The strip shows what can be gone on with.
   if (isGood) notices.tell(words, detail)
   else if (!change.isUnfinished) notices.fail({ code: 'REFUSED', message: change.message ?? '' })

@@ -1,9 +1,10 @@
 import { SvelteMap } from 'svelte/reactivity'
 import type { CallAnswers, CallArgument } from '../../src-main/contract/contract.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
-import type { ChangeInfo } from '../../src-main/contract/trib.ts'
+import type { ChangeInfo, KnownBackup, SourceLogin } from '../../src-main/contract/trib.ts'
 import type { Bridge } from '../bridge.ts'
 import { isUnderWay } from '../model/change-progress.ts'
+import { missingChoice } from '../model/jobs.ts'
 
 export type WantedChange = CallArgument<'trib.plan'>['wanted']
 export type ChangeSettings = NonNullable<CallArgument<'trib.plan'>['settings']>
@@ -86,7 +87,10 @@ export class Changes {
   }
 
   async #planFor(draft: ChangeDraft): Promise<void> {
+    const isComplete = missingChoice(draft.wanted) === undefined
+    if (!isComplete) this.drop()
     this.draft = draft
+    if (!isComplete) return
     this.isPlanning = true
     const plan = await this.#bridge.call('trib.plan', draft)
     // The user may have chosen otherwise, or closed the dialog.
@@ -117,8 +121,16 @@ export class Changes {
     return this.#bridge.call('trib.slow', { changeId, keysPerSecond })
   }
 
-  async finish(connectionId: string, operationId: string, how: 'resume' | 'rollback'): Promise<Result<ChangeInfo>> {
-    return this.#begun(await this.#bridge.call(`trib.${how}`, { connectionId, operationId }))
+  switchOver(changeId: string): Promise<Result<null>> {
+    return this.#bridge.call('trib.switchOver', { changeId })
+  }
+
+  backups(): Promise<Result<readonly KnownBackup[]>> {
+    return this.#bridge.call('trib.backups', {})
+  }
+
+  async finish(connectionId: string, operationId: string, how: 'resume' | 'rollback', login?: SourceLogin): Promise<Result<ChangeInfo>> {
+    return this.#begun(await this.#bridge.call(`trib.${how}`, { connectionId, operationId, login }))
   }
 
   /** Stops a change at the next safe point, and then takes it back. */

@@ -36,7 +36,7 @@ describe('a change that is being carried out', () => {
     ["a server's own migration", [{ kind: 'migration', source: 'a', target: 'b', ranges: [], state: 'snapshot', message: 'x' }], { migration: { source: 'a', target: 'b', state: 'snapshot' } }],
     ['waiting for gossip', [{ kind: 'settling', text: 'Soon', elapsedMs: 1 }], { recentLines: ['Soon'] }],
     ['what the user has to do, until that is done', [{ kind: 'request', text: 'Restart a' }], { request: 'Restart a' }],
-    ['everything else in lines', [{ kind: 'note', text: 'By the way' }, { kind: 'ok', text: 'Done' }], { recentLines: ['By the way', '[OK] Done'] }],
+    ['everything else in lines', [{ kind: 'note', text: 'By the way' }, { kind: 'ok', text: 'Done' }], { result: 'Done', recentLines: ['By the way', '[OK] Done'] }],
   ])('tells %s', async (_, events, told) => expect(await after(...events)).toEqual({ ...START, status: 'done', recentLines: expect.any(Array), ...told }))
 
   it('tells each time that something is new', async () => {

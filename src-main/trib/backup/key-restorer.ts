@@ -3,12 +3,15 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
-import type { ClusterView } from '../cluster-view.ts'
+import type { LoadedNode } from '../cluster-view.ts'
+import type { TribListener } from '../event.ts'
+import type { MoveMeter } from '../mover/move-meter.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
-import { UNFINISHED } from './backup-folder.ts'
+import { UNFINISHED, type KeyFile } from './backup-folder.ts'
+import { keepAside } from './keep-aside.ts'
 import { readStoredLine, type StoredKey } from './stored-key.ts'
 
 const BATCH = 500
@@ -40,6 +43,11 @@ export interface RestoreChoices {
   readonly replace?: boolean | undefined
   readonly renewsTtl?: boolean | undefined
   readonly isDryRun?: boolean | undefined
+  readonly onEvent: TribListener
+  readonly signal?: AbortSignal | undefined
+  readonly meter?: MoveMeter | undefined
+  /** Where values are saved before `replace` overwrites them. */
+  readonly asideFolder?: string | undefined
 }
 
 /** Restores keys at the nodes that serve their slots, and counts what became of them. */
@@ -49,16 +57,39 @@ export class KeyRestorer {
   keptCount = 0
   /** Keys that have expired since the backup. */
   endedCount = 0
+  private savedCount = 0
   private readonly owners = new Map<number, TribNode>()
   private readonly choices: RestoreChoices
 
-  constructor(view: ClusterView, choices: RestoreChoices) {
+  constructor(nodes: readonly LoadedNode[], choices: RestoreChoices) {
     this.choices = choices
-    for (const { node, myself } of view.loaded) if (myself.role !== 'replica') for (const slot of slotsOf(myself.slotRanges)) this.owners.set(slot, node)
+    for (const { node, myself } of nodes) if (myself.role !== 'replica') for (const slot of slotsOf(myself.slotRanges)) this.owners.set(slot, node)
   }
 
-  /** @throws TribRefusal when a node refuses, ConnectFailure */
-  async take(keys: readonly StoredKey[], database: number): Promise<void> {
+  /** @throws TribRefusal when a node refuses or the user stops it, ConnectFailure */
+  async restoreFiles(folder: string, files: readonly KeyFile[]): Promise<void> {
+    const { onEvent, meter, signal } = this.choices
+    for (const { name, database } of files) {
+      onEvent({ kind: 'step', text: `Restoring keys from ${name}` })
+      for await (const keys of readKeyFile(folder, name)) {
+        await meter?.admit(keys.length, signal)
+        if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+        await this.take(keys, database)
+        meter?.keysMoved(keys.length)
+      }
+    }
+    this.report()
+  }
+
+  private report(): void {
+    const { keyCount, keptCount, endedCount, choices: { onEvent, isDryRun } } = this
+    if (endedCount > 0) onEvent({ kind: 'warning', text: `${endedCount} keys have expired since the backup and are left out. --renew-ttl restores them, too.` })
+    if (isDryRun !== true) return onEvent({ kind: 'ok', text: `${keyCount} keys restored, ${keptCount} were there already and stay as they are.` })
+    onEvent({ kind: 'key-count', keyCount })
+    onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${keyCount} keys would be restored where there are none.` })
+  }
+
+  private async take(keys: readonly StoredKey[], database: number): Promise<void> {
     const living = this.choices.renewsTtl === true ? keys : keys.filter(({ endsAtMs }) => endsAtMs === undefined || endsAtMs > Date.now())
     this.endedCount += keys.length - living.length
     const byOwner = Map.groupBy(living, ({ key }) => this.ownerOf(key))
@@ -73,6 +104,7 @@ export class KeyRestorer {
   }
 
   private async restoreAt(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
+    await this.saveOverwritten(node, keys)
     const replies = await node.sendAll(keys.map((key) => this.commandFor(key)), PATIENT_MS)
     const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
     const busyCount = replies.filter((reply) => reply.type === 'error' && reply.message.includes('BUSYKEY')).length
@@ -80,6 +112,14 @@ export class KeyRestorer {
     this.keyCount += replies.filter(({ type }) => type !== 'error').length
     if (refused?.type !== 'error') return
     throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${this.keyCount} keys were restored before that. Remove the cause and restore again: these keys stay as they are.`])
+  }
+
+  private async saveOverwritten(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
+    const { replace, asideFolder, onEvent } = this.choices
+    if (replace !== true || asideFolder === undefined) return
+    const saved = await keepAside(node, keys.map(({ key }) => key), asideFolder)
+    if (this.savedCount === 0 && saved.length > 0) onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${asideFolder}` })
+    this.savedCount += saved.length
   }
 
   private commandFor({ key, dump, ttlMs, endsAtMs }: StoredKey): Bytes[] {

@@ -13,6 +13,8 @@ export interface JournalHeader {
   readonly settings: MoveSettings
   /** The command line that does the same, without secrets. */
   readonly command?: string | undefined
+  /** The app's connection that started it, with its user. Absent for operations of a shell. */
+  readonly startedBy?: string | undefined
   /** Present if the folder follows SLOTSCOPE_HOME and the platform. Earlier releases ignored these, and didn't write this field. */
   readonly isInPlace?: true
 }
@@ -106,6 +108,8 @@ export function readJournalText(text: string): JournalState | undefined {
         break
       case 'rolling-back':
         isRollingBack = true
+        // A live import can be taken back after its end.
+        outcome = undefined
         failure = undefined
         break
       case 'undone':

@@ -21,11 +21,11 @@ export class Journal {
   }
 
   /** Starts the journal of a new operation. The file's name is on disk, too, when this returns. */
-  static create(folder: string, operationId: string, plan: OperationPlan, settings: MoveSettings, command?: string): Journal {
+  static create(folder: string, operationId: string, plan: OperationPlan, settings: MoveSettings, { command, startedBy }: Pick<JournalHeader, 'command' | 'startedBy'> = {}): Journal {
     makePrivateFolder(folder)
     const path = journalPath(folder, operationId)
     const journal = new Journal(operationId, path, openSync(path, 'wx', 0o600))
-    journal.append({ record: 'operation', operationId, startedAt: new Date().toISOString(), pid: process.pid, plan, settings, command, isInPlace: true })
+    journal.append({ record: 'operation', operationId, startedAt: new Date().toISOString(), pid: process.pid, plan, settings, command, startedBy, isInPlace: true })
     syncFolder(folder)
     return journal
   }

@@ -32,6 +32,8 @@ export interface RunRequest extends TribAccess, JournalPlace {
   readonly restartNode?: RestartNode | undefined
   /** The command line that does the same, without secrets. The journal keeps it for people. */
   readonly command?: string | undefined
+  /** Who starts it. The journal keeps that for people, too. */
+  readonly startedBy?: string | undefined
   readonly sentinelAccess?: TribAccess | undefined
   /** True is yes, false is another answer, and undefined means that nobody will answer. */
   readonly askSwitchOver?: (() => Promise<boolean | undefined>) | undefined
@@ -45,7 +47,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
   const settings = request.settings ?? DEFAULT_MOVE_SETTINGS
   const operationId = newOperationId(plan.kind)
   await withCluster(plan, operationId, settings, request, async (context) => {
-    const journal = Journal.create(request.journalFolder, operationId, plan, settings, request.command)
+    const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
     request.onEvent({ kind: 'journal', operationId, path: journal.path })
     await closing(journal, () => new Executor(plan.steps, journal, context).run())
   })

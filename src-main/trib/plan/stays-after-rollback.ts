@@ -2,12 +2,12 @@ import type { OperationPlan } from './operation-plan.ts'
 import type { Step } from './step.ts'
 
 /**
- * Whether the effect of a step is still there after a rollback. Copied keys stay, because clients may have changed them in the cluster. So
+ * Whether the effect of a step is still there after a rollback. Copied and restored keys stay, because clients may have changed them. So
  * do moved keys if the plan has no list of them, because they can't be told from others. And when the user has decided which value of a key
  * stays, that holds.
  */
 export function staysAfterRollback(step: Step): boolean {
-  return step.do === 'settle-key' || (step.do === 'import-keys' && (step.copy || step.movedKeysPath === undefined))
+  return step.do === 'settle-key' || step.do === 'restore-keys' || (step.do === 'import-keys' && (step.copy || step.movedKeysPath === undefined))
 }
 
 /** Whether an operation can be rolled back even when it is done. A live import keeps what that needs, because the old servers still have their keys. */

@@ -56,6 +56,8 @@ export function stepWords(step: Step, nameOf: (nodeId: string) => string): strin
       return `import the keys of ${step.host}:${step.port}`
     case 'import-live':
       return `import the keys of ${step.source.host}:${step.source.port}`
+    case 'restore-keys':
+      return `restore the keys in ${step.folder}`
     case 'failover':
       return `fail over from ${nameOf(step.primaryId)} to ${nameOf(step.nodeId)}${step.mode === 'plain' ? '' : ` (${step.mode})`}`
     case 'restart':

@@ -26,6 +26,7 @@ export type Step =
   | NodeTimeoutStep
   | ImportKeysStep
   | ImportLiveStep
+  | RestoreKeysStep
   | FailoverStep
   | RestartStep
 
@@ -201,6 +202,17 @@ export interface ImportLiveStep {
   readonly replace: boolean
   /** A file that says which copies are this import's own, and what it has changed at the source. It stays after the end, for a rollback. */
   readonly recordPath: string
+}
+
+/** Writes the keys of a backup to the owners of their slots. */
+export interface RestoreKeysStep {
+  readonly do: 'restore-keys'
+  readonly folder: string
+  readonly replace: boolean
+  readonly renewsTtl: boolean
+  readonly isPartial: boolean
+  /** How many keys the files had when the plan was made, expired ones included. */
+  readonly keyCount: number
 }
 
 export interface FailoverStep {

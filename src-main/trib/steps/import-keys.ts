@@ -109,7 +109,7 @@ class ImportRun {
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
   private async importBatch(keys: readonly Bytes[]): Promise<void> {
     if (keys.length === 0) return
-    await this.context.meter.admit(keys.length)
+    await this.context.meter.admit(keys.length, this.context.signal)
     const targets = keys.map((key) => this.owners.ownerOf(key))
     const commands = keys.map((key, i) =>
       migrateCommand({

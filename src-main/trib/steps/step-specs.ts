@@ -8,6 +8,7 @@ import { agreed, forget, freshNodes, joined, meet, replicate, reset, setEpoch, s
 import { moveSlots } from './move-slots.ts'
 import { nodeTimeout } from './node-timeout.ts'
 import { restart } from './restart.ts'
+import { restoreKeys } from './restore-keys.ts'
 import { settleKey } from './settle-key.ts'
 import { addSlots, closeSlot, gatherSlotKeys, openSlot, setOwner, tellOwner } from './slot-ownership.ts'
 
@@ -33,6 +34,7 @@ const SPECS: { readonly [K in StepKind]: StepSpec<StepOf<K>> } = {
   'node-timeout': nodeTimeout,
   'import-keys': importKeys,
   'import-live': importLive,
+  'restore-keys': restoreKeys,
   failover,
   restart,
 }

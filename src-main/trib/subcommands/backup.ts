@@ -3,9 +3,11 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotSignature } from '../agreement.ts'
 import { BackupFolder, keyFileName, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'
+import type { StoredKey } from '../backup/stored-key.ts'
 import { loadCluster, type ClusterView } from '../cluster-view.ts'
-import { databaseSizes, inEachDatabase } from '../databases.ts'
+import { databaseSizes, inEachDatabase, keyCountOf } from '../databases.ts'
 import type { TribListener } from '../event.ts'
+import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reportCheck } from './check.ts'
@@ -14,6 +16,11 @@ export interface BackupRequest extends TribAccess {
   readonly seed: NodeAddress
   readonly folder: string
   readonly onEvent: TribListener
+  readonly signal?: AbortSignal | undefined
+  /** With it, progress is reported, and keys are read no faster than it says. */
+  readonly throttle?: Readonly<Throttle> | undefined
+  /** Say how many keys there are, and write nothing. */
+  readonly isDryRun?: boolean | undefined
 }
 
 /** Names the file for keys that moved from node to node while they were read. */
@@ -35,8 +42,12 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   try {
     const { findings } = reportCheck(view, request)
     if (findings.length > 0) onEvent({ kind: 'warning', text: 'The cluster needs repair: the backup holds what its reachable primaries hold.' })
+    if (request.isDryRun === true) {
+      onEvent({ kind: 'key-count', keyCount: await keysOfPrimaries(view) })
+      return { keyCount: 0 }
+    }
     folder = new BackupFolder(request.folder)
-    const keyCount = await keepKeys(view, folder, onEvent)
+    const keyCount = await keepKeys(view, folder, request)
     await refuseIncomplete(view)
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
@@ -49,7 +60,23 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   }
 }
 
-async function keepKeys(view: ClusterView, folder: BackupFolder, onEvent: TribListener): Promise<number> {
+async function keysOfPrimaries(view: ClusterView): Promise<number> {
+  const counts = await Promise.all(view.loaded.filter(({ myself }) => myself.role !== 'replica').map(({ node }) => keyCountOf(node)))
+  return counts.reduce((sum, count) => sum + count, 0)
+}
+
+async function* metered(batches: AsyncIterable<readonly StoredKey[]>, meter: MoveMeter | undefined, signal: AbortSignal | undefined): AsyncGenerator<readonly StoredKey[]> {
+  for await (const keys of batches) {
+    await meter?.admit(keys.length, signal)
+    if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+    yield keys
+    meter?.keysMoved(keys.length)
+  }
+}
+
+async function keepKeys(view: ClusterView, folder: BackupFolder, { onEvent, signal, throttle }: BackupRequest): Promise<number> {
+  const meter = throttle && new MoveMeter(onEvent, throttle)
+  meter?.expect(0, await keysOfPrimaries(view))
   const primaries = view.loaded.filter(({ myself }) => myself.role !== 'replica')
   const byDatabase = new Map([[0, new ClusterKeys(primaries, 0)]])
   let keyCount = 0
@@ -60,7 +87,7 @@ async function keepKeys(view: ClusterView, folder: BackupFolder, onEvent: TribLi
       byDatabase.set(database, keys)
       const { host, port } = primary.node.address
       const name = keyFileName(`${host}-${port}-${primary.myself.nodeId}`, database)
-      const count = await folder.write(name, keys.servedBy(primary))
+      const count = await folder.write(name, metered(keys.servedBy(primary), meter, signal))
       onEvent({ kind: 'note', text: `${count} keys written to '${name}'` })
       keyCount += count
     }

@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import { formatAddress } from '../../explorer/address.ts'
 import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import { findSource, type WantedSource } from '../import/live/find-source.ts'
-import { connectSource } from '../import/import-source.ts'
-import { refuseClusterNode } from '../import/refuse-cluster-node.ts'
+import { lookAtSource } from '../import/describe-source.ts'
 import { LiveSource } from '../import/live/live-source.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
 
@@ -27,8 +26,7 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     const source = await findSource(request.source, access)
     if (source.sentinels !== undefined)
       onEvent({ kind: 'step', text: `The sentinels say that ${formatAddress(source)} is the primary of ${source.sentinels.name}.` })
-    const node = await connectSource(source, sourceAccess)
-    await refuseClusterNode(node).finally(() => node.close())
+    await lookAtSource(source, request)
     // Refuses a server that can't tell its changes, before there is a journal.
     ;(await LiveSource.open(source, access, { onEvent, signal: request.signal })).close()
     const recordPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.copies`)

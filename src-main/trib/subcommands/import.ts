@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import { formatAddress } from '../../explorer/address.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
-import { connectSource } from '../import/import-source.ts'
-import { refuseClusterNode } from '../import/refuse-cluster-node.ts'
+import { lookAtSource } from '../import/describe-source.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 
 export interface ImportRequest extends ChangeRequest {
@@ -26,12 +25,7 @@ export function importKeysFrom(request: ImportRequest): Promise<ChangeOutcome> {
     onEvent({ kind: 'step', text: 'Connecting to the source Redis instance' })
     const movedKeysPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.keys`)
     const step: ImportKeysStep = { do: 'import-keys', host: source.host, port: source.port, db: request.db ?? 0, copy: request.copy === true, replace: request.replace === true, movedKeysPath }
-    await refuseCluster(step, request)
+    await lookAtSource(step, request)
     return carryOut(view, { kind: 'import', steps: [step], question: undefined }, request)
   })
-}
-
-async function refuseCluster(step: ImportKeysStep, { sourceAccess }: ImportRequest): Promise<void> {
-  const node = await connectSource(step, sourceAccess)
-  await refuseClusterNode(node).finally(() => node.close())
 }

@@ -1,6 +1,8 @@
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { KeyRestorer, readKeyFile } from '../backup/key-restorer.ts'
-import { keyFilesIn, UNFINISHED, type KeyFile } from '../backup/backup-folder.ts'
+import type { KeyFile } from '../backup/backup-folder.ts'
+import { filesToRestore } from '../backup/files-to-restore.ts'
+import { KeyRestorer } from '../backup/key-restorer.ts'
+import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import { loadCluster, type ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -27,22 +29,10 @@ export interface RestoreRequest extends TribAccess {
  * @throws TribRefusal
  */
 export async function restore(request: RestoreRequest): Promise<{ readonly keyCount: number; readonly keptCount: number }> {
-  const { onEvent, folder } = request
-  const files = filesToRestore(request)
+  const files = filesToRestore(request, request.onEvent)
   const view = await loadCluster(request.seed, request)
   try {
-    const { findings } = reportCheck(view, request)
-    if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
-    await refuseMissingDatabases(view, files)
-    const restorer = new KeyRestorer(view, request)
-    for (const { name, database } of files) {
-      onEvent({ kind: 'step', text: `Restoring keys from ${name}` })
-      for await (const keys of readKeyFile(folder, name)) await restorer.take(keys, database)
-    }
-    const { keyCount, keptCount, endedCount } = restorer
-    if (endedCount > 0) onEvent({ kind: 'warning', text: `${endedCount} keys have expired since the backup and are left out. --renew-ttl restores them, too.` })
-    if (request.isDryRun === true) onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${keyCount} keys would be restored where there are none.` })
-    else onEvent({ kind: 'ok', text: `${keyCount} keys restored, ${keptCount} were there already and stay as they are.` })
+    const { keyCount, keptCount } = await restoreInto(view, files, request)
     return { keyCount, keptCount }
   } catch (error) {
     throw asRefusal(error)
@@ -51,25 +41,27 @@ export async function restore(request: RestoreRequest): Promise<{ readonly keyCo
   }
 }
 
-/** The finished files. With `isPartial`, also the unfinished ones that have no finished counterpart. */
-function filesToRestore({ folder, isPartial, onEvent }: RestoreRequest): readonly KeyFile[] {
-  const all = readFolder(folder)
-  const finished = all.filter(({ isFinished }) => isFinished)
-  const names = new Set(finished.map(({ name }) => name))
-  const unfinished = all.filter(({ name, isFinished }) => !isFinished && !names.has(name.slice(0, -UNFINISHED.length)))
-  if (isPartial === true && all.length > 0) return [...finished, ...unfinished]
-  if (finished.length === 0 && unfinished.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`])
-  if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`])
-  if (unfinished.length > 0) onEvent({ kind: 'warning', text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.` })
-  return finished
+/**
+ * The same as an operation with a journal, which can be slowed down, paused and resumed. All files are read first, so that a damaged
+ * backup is refused before anything is written.
+ * @throws TribRefusal
+ */
+export async function restoreAsOperation(request: RestoreRequest & ChangeRequest): Promise<ChangeOutcome> {
+  const { folder, replace = false, renewsTtl = false, isPartial = false } = request
+  const files = filesToRestore(request, request.onEvent)
+  return withLoadedCluster(request, async (view) => {
+    const { keyCount, endedCount } = await restoreInto(view, files, { ...request, isDryRun: true })
+    return carryOut(view, { kind: 'restore', steps: [{ do: 'restore-keys', folder, replace, renewsTtl, isPartial, keyCount: keyCount + endedCount }] }, request)
+  })
 }
 
-function readFolder(folder: string): readonly KeyFile[] {
-  try {
-    return keyFilesIn(folder)
-  } catch (error) {
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`, `      ${error instanceof Error ? error.message : String(error)}`])
-  }
+async function restoreInto(view: ClusterView, files: readonly KeyFile[], request: RestoreRequest): Promise<KeyRestorer> {
+  const { findings } = reportCheck(view, request)
+  if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
+  await refuseMissingDatabases(view, files)
+  const restorer = new KeyRestorer(view.loaded, request)
+  await restorer.restoreFiles(request.folder, files)
+  return restorer
 }
 
 /** Checked before anything is written, because a key in the wrong database is worse than none. */

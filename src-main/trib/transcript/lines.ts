@@ -38,6 +38,7 @@ export function linesOf(event: TribEvent): string[] {
     // redis-trib has no lines for these. Users get an operation's name when it stops, or from `trib resume`.
     case 'journal':
     case 'repair':
+    case 'key-count':
     case 'move-estimate':
     case 'step-begun':
     case 'step-done':

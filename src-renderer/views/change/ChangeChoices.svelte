@@ -5,8 +5,12 @@
   import { changeMap } from '../../model/change-map.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { ChangeDraft, WantedChange } from '../../state/changes.svelte.ts'
+  import BackupFields from './BackupFields.svelte'
+  import CreateFields from './CreateFields.svelte'
+  import ImportFields from './ImportFields.svelte'
   import MoveFields from './MoveFields.svelte'
   import NodeFields from './NodeFields.svelte'
+  import NumberField from './NumberField.svelte'
   import PaceFields from './PaceFields.svelte'
   import { primaryChoices } from './primary-choices.ts'
   import RebalanceFields from './RebalanceFields.svelte'
@@ -32,11 +36,20 @@
     <MoveFields wanted={draft.wanted} {primaries} {problemOf} onchoose={choose} />
   {:else if draft.wanted.kind === 'rebalance'}
     <RebalanceFields wanted={draft.wanted} {primaries} {holders} {problemOf} onchoose={choose} />
+  {:else if draft.wanted.kind === 'create'}
+    <CreateFields wanted={draft.wanted} {problemOf} onchoose={choose} />
+  {:else if draft.wanted.kind === 'import'}
+    <ImportFields wanted={draft.wanted} problem={problemOf('source')} onchoose={choose} />
+  {:else if draft.wanted.kind === 'backup' || draft.wanted.kind === 'restore'}
+    <BackupFields wanted={draft.wanted} problem={problemOf('folder')} onchoose={choose} />
   {:else}
     <NodeFields wanted={draft.wanted} {primaries} {problemOf} onchoose={choose} />
   {/if}
   {#if (preview?.moves.length ?? 0) > 0 || refusal?.about === 'migration'}
     <PaceFields settings={draft.settings} hasBigKeys={(preview?.bigKeys.length ?? 0) > 0} problem={problemOf('migration')} onchoose={(settings) => changes.revise(draft.wanted, settings)} />
+  {:else if preview?.keyCount !== undefined}
+    {@const { pace, noLimit } = app.messages.changes.fields}
+    <NumberField label={pace} value={draft.settings.keysPerSecond} least={1} most={100_000_000} placeholder={noLimit} testId="change-throttle" onchoose={(keysPerSecond) => changes.revise(draft.wanted, { keysPerSecond })} />
   {/if}
 </div>
 

@@ -4,6 +4,7 @@
   import Failure from '../../components/Failure.svelte'
   import TypedName from '../../components/TypedName.svelte'
   import { graveDeedOf } from '../../model/change-effects.ts'
+  import { missingChoice } from '../../model/jobs.ts'
   import { accessOptions } from '../../model/shell-command.ts'
   import type { ChangeDraft } from '../../state/changes.svelte.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -26,6 +27,7 @@
   /** What concerns one of the choices stands there. */
   const refusal = $derived(changes.plan?.ok === false && changes.plan.about === undefined && !changes.isPlanning ? changes.plan : undefined)
   const hasChoices = $derived(draft.wanted.kind !== 'forget' && draft.wanted.kind !== 'restart')
+  const missing = $derived(missingChoice(draft.wanted))
   const grave = $derived(graveDeedOf(draft.wanted))
   const isStopped = $derived((preview?.bigKeys.length ?? 0) > 0 && draft.settings.moveBigKeys !== true)
   const isNothing = $derived(preview !== undefined && preview.steps.length === 0)
@@ -59,7 +61,7 @@
       <div class="consequence" class:old={changes.isPlanning || changes.plan?.ok === false}>
         {#if refusal !== undefined}<Failure failure={refusal} testId="change-refused" />{/if}
         {#if preview === undefined || topology === undefined}
-          {#if changes.plan?.ok !== false}<p class="quiet">{text.planning}</p>{/if}
+          {#if changes.plan?.ok !== false}<p class="quiet">{missing === undefined ? text.planning : app.messages.jobs.missing[missing]}</p>{/if}
         {:else if isNothing}<p data-testid="change-nothing">{nothing}</p>
         {:else}<ChangePicture {preview} wanted={draft.wanted} {topology} />{/if}
         {#if preview !== undefined && connection !== undefined && !isNothing}<ShellCommand command={preview.command + accessOptions(connection, { asksPassword: true })} />{/if}

@@ -7,6 +7,7 @@
   import { countSlots } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import MoveTable from './MoveTable.svelte'
+  import PlannedShards from './PlannedShards.svelte'
   import SlotMaps from './SlotMaps.svelte'
 
   const { preview, wanted, topology }: { preview: ChangePreview; wanted: WantedChange; topology: Topology } = $props()
@@ -34,6 +35,8 @@
     <MoveTable {rows} />
   </section>
 {/if}
+{#if preview.keyCount !== undefined}<p class="total" data-testid="change-total">{app.messages.jobs.keys(preview.keyCount)}</p>{/if}
+{#if preview.layout?.length}<PlannedShards layout={preview.layout} />{/if}
 {#if preview.bigKeys.length > 0 || warnings.length > 0}
   <section class="warned" data-testid="change-warnings">
     <h3><Icon name="alert" size={14} />{text.warnings}</h3>
@@ -71,7 +74,7 @@
   <details open={preview.steps.length <= FEW_STEPS && preview.steps.length > preview.moves.length}>
     <summary>{text.steps(preview.steps.length)}</summary>
     <ol data-testid="change-steps">
-      {#each preview.steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step.words)}</li>{/each}
+      {#each preview.steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step.words)}{#if step.commands}<code class="soft">{step.commands}</code>{/if}</li>{/each}
     </ol>
     {#if preview.steps.length > STEPS_SHOWN}<p class="soft">{text.strip.others(preview.steps.length - STEPS_SHOWN)}</p>{/if}
   </details>
@@ -116,6 +119,11 @@
   ol {
     padding-left: 28px;
     list-style: decimal;
+  }
+
+  code {
+    display: block;
+    font-size: var(--text-small);
   }
 
   .soft {

@@ -9,6 +9,7 @@
   import { accessOptions } from '../../model/shell-command.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ShellCommand from '../inspector/ShellCommand.svelte'
+  import FinishDialog from './FinishDialog.svelte'
 
   const { entry, connection }: { entry: HistoryEntry; connection: ConnectionInfo } = $props()
   const app = getApp()
@@ -18,6 +19,7 @@
   /** All of them are in the runbook. */
   const LINES_SHOWN = 1000
   let lines = $state.raw<readonly string[]>([])
+  let isTakingBack = $state(false)
   const command = $derived(entry.command === undefined ? undefined : entry.command + accessOptions(connection, { asksPassword: true }))
 
   const isLive = $derived(entry.state === 'running' || entry.state === 'elsewhere')
@@ -51,6 +53,7 @@
   const facts = $derived<[string, string][]>([
     [text.cluster, connection.name],
     [text.outcome, text.state[entry.state]],
+    ...(entry.startedBy === undefined ? [] : ([[text.startedBy, entry.startedBy]] satisfies [string, string][])),
     [text.started, moment(entry.startedAtMs)],
     ...(entry.endedAtMs === undefined ? [] : ([[text.ended, moment(entry.endedAtMs)], [text.took, formatDuration(entry.endedAtMs - entry.startedAtMs)]] satisfies [string, string][])),
   ])
@@ -66,6 +69,7 @@
   <header>
     <h3>{title}</h3>
     <dl>{#each facts.slice(1) as [name, value] (name)}<div><dt>{name}</dt><dd>{value}</dd></div>{/each}</dl>
+    {#if entry.isReversible && !connection.readOnly}<button type="button" class="button" data-testid="change-reverse" onclick={() => (isTakingBack = true)}>{app.messages.changes.strip.takeBack}</button>{/if}
     <button type="button" class="button" data-testid="change-runbook" onclick={save}><Icon name="copy" size={14} />{text.save}</button>
   </header>
   {#if entry.message}<p class="message">{app.messages.told(entry.message)}</p>{/if}
@@ -77,6 +81,7 @@
   <h4>{text.log}</h4>
   {#if lines.length === 0}<p class="soft">{text.noLog}</p>{:else}<pre data-testid="change-log">{lines.slice(-LINES_SHOWN).map(local).join('\n')}</pre>{/if}
 </div>
+{#if isTakingBack && operationId !== undefined}<FinishDialog {connection} how="rollback" operation={{ ...entry, operationId }} onclose={() => (isTakingBack = false)} />{/if}
 
 <style>
   .record {

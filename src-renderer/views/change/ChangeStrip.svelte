@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { UnfinishedOperation } from '../../../src-main/contract/trib.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import FinishDialog from './FinishDialog.svelte'
   import RunningChange from './RunningChange.svelte'
@@ -11,12 +12,13 @@
   /** What runs here comes first, then what runs at other clusters. */
   const running = $derived(app.changes.running.toSorted((a, b) => Number(b.connectionId === connection?.connectionId) - Number(a.connectionId === connection?.connectionId)))
   const isBusyHere = $derived(running.some(({ connectionId }) => connectionId === connection?.connectionId))
-  let asked = $state.raw<{ readonly operationId: string; readonly how: 'resume' | 'rollback' } | undefined>(undefined)
+  let asked = $state.raw<{ readonly operation: UnfinishedOperation; readonly how: 'resume' | 'rollback' } | undefined>(undefined)
 
-  async function finish(operationId: string, how: 'resume' | 'rollback') {
+  /** Production asks for its name first, and an import for its password, which journals don't keep. */
+  async function finish(operation: UnfinishedOperation, how: 'resume' | 'rollback') {
     if (connection === undefined) return
-    asked = undefined
-    const result = await app.changes.finish(connection.connectionId, operationId, how)
+    if (connection.environment === 'production' || operation.kind === 'import') return void (asked = { operation, how })
+    const result = await app.changes.finish(connection.connectionId, operation.operationId, how)
     if (!result.ok) app.notices.fail(result)
   }
 </script>
@@ -26,18 +28,13 @@
   <section aria-label={text.label} data-testid="change-strip">
     {#each running as change (change.changeId)}<RunningChange {change} isHere={change.connectionId === connection?.connectionId} />{/each}
     {#if connection !== undefined && !isBusyHere && unfinished[0] !== undefined}
-      <UnfinishedChange
-        operation={unfinished[0]}
-        others={unfinished.length - 1}
-        mayChange={!connection.readOnly}
-        onfinish={(operationId, how) => (connection.environment === 'production' ? (asked = { operationId, how }) : void finish(operationId, how))}
-      />
+      {@const operation = unfinished[0]}
+      <UnfinishedChange {operation} others={unfinished.length - 1} mayChange={!connection.readOnly} onfinish={(how) => void finish(operation, how)} />
     {/if}
   </section>
 {/if}
 {#if asked !== undefined && connection !== undefined}
-  {@const { operationId, how } = asked}
-  <FinishDialog {connection} {how} steps={unfinished.find((one) => one.operationId === operationId)?.steps ?? []} onclose={() => (asked = undefined)} onfinish={() => void finish(operationId, how)} />
+  <FinishDialog {connection} {...asked} onclose={() => (asked = undefined)} />
 {/if}
 
 <style>

@@ -16,9 +16,9 @@
   const { label, value, least, most, placeholder, problem, unit, testId, onchoose }: Props = $props()
   const app = getApp()
   const problemId = $props.id()
-  // What was typed stays as it is, also while it is no number yet.
-  // svelte-ignore state_referenced_locally
-  let typed = $state(value === undefined ? '' : String(value))
+  const given = $derived(value === undefined ? '' : String(value))
+  // What was typed stays until another value is given, also while it is no number yet.
+  let typed = $derived(given)
   const isOptional = $derived(placeholder !== undefined)
   const isRight = $derived((typed.trim() === '' && isOptional) || (/^\d{1,9}$/.test(typed.trim()) && Number(typed) >= least && Number(typed) <= most))
   const complaint = $derived(isRight ? problem : app.messages.changes.fields.wholeNumber(least, most))

@@ -15,7 +15,10 @@
   const title = $derived(app.messages.changes.titles[change.operationKind] ?? change.operationKind)
   const LANES_SHOWN = 2
   const lanes = $derived(change.lanes.slice(0, LANES_SHOWN))
-  const percent = $derived(Math.floor(shareDone(change) * 100))
+  const percent = $derived(change.following === undefined ? Math.floor(shareDone(change) * 100) : 100)
+  const jobs = $derived(app.messages.jobs)
+  /** A backup has no journal, so it can only be stopped for good. */
+  const canGoOn = $derived(change.operationKind !== 'backup')
   const moving = $derived(change.moving)
 
   async function tell(deed: Promise<Awaited<ReturnType<typeof app.changes.stop>>>) {
@@ -25,6 +28,11 @@
 
   function pace(direction: 'slower' | 'faster') {
     void tell(app.changes.slow(change.changeId, nextPace(change, direction)))
+  }
+
+  function switchOver() {
+    const { changeId } = change
+    app.layout.confirm({ title: jobs.import.switchTitle, lead: jobs.import.switchLead, deed: jobs.import.switchOver, run: () => void tell(app.changes.switchOver(changeId)) })
   }
 
   async function showDetails() {
@@ -46,8 +54,11 @@
   <progress max="100" value={percent} aria-label={title}></progress>
   <span class="figures" data-testid="change-figures">
     {#if change.status === 'stopping'}<span>{text.stopping}</span>
+    {:else if change.following !== undefined}
+      <span>{jobs.import.following(change.following.keyCount, change.following.changesPerSecond, change.following.behindMs)}</span>
     {:else}
-      <span>{moving === undefined ? text.steps(change.stepsDone, change.stepCount) : text.slots(moving.slotsDone, moving.slotCount)}</span>
+      {#if moving !== undefined}<span>{moving.slotCount === 0 ? `${percent}%` : text.slots(moving.slotsDone, moving.slotCount)}</span>
+      {:else if change.stepCount > 0}<span>{text.steps(change.stepsDone, change.stepCount)}</span>{/if}
       {#if moving !== undefined && moving.keyCount > 0}<span>{text.keys(moving.keysDone, moving.keysPerSecond)}{#if change.mostKeysPerSecond !== undefined}&nbsp;({text.most(change.mostKeysPerSecond)}){/if}</span>{/if}
       {#if moving?.leftMs !== undefined}<span>{text.left(moving.leftMs)}</span>{/if}
       {#if change.clients !== undefined}<span title={text.clientsHint(change.clients.worstAt)} data-testid="change-clients">{text.clients(change.clients.usualMs, change.clients.worstMs)}</span>{/if}
@@ -59,8 +70,9 @@
       <button type="button" class="button quiet" data-testid="change-faster" disabled={change.mostKeysPerSecond === undefined} onclick={() => pace('faster')}>{text.faster}</button>
     {/if}
     {#if change.status === 'running'}
-      <button type="button" class="button" data-testid="change-pause" onclick={() => void tell(app.changes.stop(change.changeId))}>{text.pause}</button>
-      {#if change.kind !== 'rollback' && connection?.readOnly === false}<button type="button" class="button" data-testid="change-turn-back" onclick={() => void tell(app.changes.turnBack(change.changeId))}>{text.takeBack}</button>{/if}
+      {#if change.following !== undefined && change.awaitsSwitchOver}<button type="button" class="button primary" data-testid="change-switch-over" onclick={switchOver}>{jobs.import.switchOver}</button>{/if}
+      <button type="button" class="button" data-testid="change-pause" onclick={() => void tell(app.changes.stop(change.changeId))}>{canGoOn ? text.pause : app.messages.app.cancel}</button>
+      {#if canGoOn && change.kind !== 'rollback' && connection?.readOnly === false}<button type="button" class="button" data-testid="change-turn-back" onclick={() => void tell(app.changes.turnBack(change.changeId))}>{change.keysStay ? text.giveUp : text.takeBack}</button>{/if}
     {/if}
     <button type="button" class="button quiet" data-testid="change-details" onclick={() => void showDetails()}>{text.details}</button>
   </span>

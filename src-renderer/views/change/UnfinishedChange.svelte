@@ -10,7 +10,7 @@
     others: number
     /** False on a read-only connection. */
     mayChange: boolean
-    onfinish: (operationId: string, how: 'resume' | 'rollback') => void
+    onfinish: (how: 'resume' | 'rollback') => void
   }
   const { operation, others, mayChange, onfinish }: Props = $props()
   const app = getApp()
@@ -33,8 +33,8 @@
   </span>
   <span class="reason truncate" title={operation.failure}>{operation.failure === undefined || isPaused ? '' : app.messages.told(operation.failure)}</span>
   {#if mayChange && !operation.isUnderWay}
-    {#if !operation.isRollingBack}<button type="button" class="button primary" data-testid="change-go-on" onclick={() => onfinish(operation.operationId, 'resume')}>{text.goOn}</button>{/if}
-    <button type="button" class="button" data-testid="change-take-back" onclick={() => onfinish(operation.operationId, 'rollback')}>{text.takeBack}</button>
+    {#if !operation.isRollingBack}<button type="button" class="button primary" data-testid="change-go-on" onclick={() => onfinish('resume')}>{text.goOn}</button>{/if}
+    <button type="button" class="button" data-testid="change-take-back" onclick={() => onfinish('rollback')}>{operation.keysStay ? text.giveUp : text.takeBack}</button>
   {/if}
   <button type="button" class="button quiet" data-testid="change-details" onclick={showDetails}>{text.details}</button>
 </div>

@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../../../src-main/contract/model.ts'
-import { type AddressInput, parseAddressInput } from '../../model/address-input.ts'
+import { parseAddressList } from '../../model/address-input.ts'
 import type { Act, Choice, Deed, Joining, Scene } from '../../model/deed.ts'
 import { sceneOf } from '../../model/deed.ts'
 import { formatAddress } from '../../model/shard-groups.ts'
@@ -85,8 +85,8 @@ function startNodes({ starter }: Joining, app: App): void {
 
 /** The servers that a text names; undefined if it is something else. */
 export function newcomersIn(text: string): NodeAddress[] | undefined {
-  const input: AddressInput | undefined = parseAddressInput(text)
-  return input === undefined ? undefined : [input, ...(input.more ?? [])].map(({ host, port }) => ({ host, port }))
+  const addresses = parseAddressList(text)
+  return addresses?.length === 0 ? undefined : addresses
 }
 
 function talkTo({ node, command }: Extract<Act, { do: 'terminal' }>, app: App): void {

@@ -28,6 +28,7 @@ const STEPS: { readonly [K in Step['do']]: Extract<Step, { readonly do: K }> } =
   'node-timeout': { do: 'node-timeout', timeoutMs: 5, previous: [] },
   'import-keys': { do: 'import-keys', host: 'h', port: 1, db: 0, copy: false, replace: false },
   'import-live': { do: 'import-live', source: { host: 'h', port: 1, db: 0 }, replace: false, recordPath: '' },
+  'restore-keys': { do: 'restore-keys', folder: '/b', replace: false, renewsTtl: false, isPartial: false, keyCount: 1 },
   restart: { do: 'restart', nodeId: 'a', runId: '' },
   failover: { do: 'failover', nodeId: 'a', mode: 'force', primaryId: 'b' },
 }

@@ -84,7 +84,7 @@ describe('what can be done to a shard', () => {
 describe('what can be done to a cluster', () => {
   it('is everything in one list', () => {
     const deeds = clusterDeeds(sceneOf(HEALTHY, true))
-    expect(deeds.map(({ name }) => name)).toEqual(['grow', 'rebalance', 'shrink', 'reshard', 'restart-all', 'repair', 'check'])
+    expect(deeds.map(({ name }) => name)).toEqual(['grow', 'rebalance', 'shrink', 'reshard', 'restart-all', 'repair', 'backup', 'restore', 'import', 'check'])
     expect(plans(deeds, 'rebalance')).toEqual({ kind: 'rebalance' })
     expect(plans(deeds, 'restart-all')).toEqual({ kind: 'restart' })
     expect(choices(act(deeds, 'shrink'))).toHaveLength(3)

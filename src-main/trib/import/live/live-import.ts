@@ -1,18 +1,17 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../../engine/bytes.ts'
 import { ConnectFailure } from '../../../explorer/connect-failure.ts'
-import { databaseSizes } from '../../databases.ts'
 import { scanKeys } from '../../key-scan.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { TribRefusal } from '../../refusal.ts'
+import { warnOfSource } from '../describe-source.ts'
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import { FollowMeter } from './follow-meter.ts'
-import { infoOf } from './info-of.ts'
 import { LiveCopier } from './live-copier.ts'
 import type { LiveSource } from './live-source.ts'
-import { clusterWarnings, takenLines } from './live-words.ts'
+import { takenLines } from './live-words.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
 import { switchOver, type SwitchOverEnd } from './switch-over.ts'
 import type { SwitchOverCue } from './switch-over-cue.ts'
@@ -62,7 +61,7 @@ export class LiveImport {
 
   /** @returns how the switch-over went @throws TribRefusal, ConnectFailure */
   async run(cue: SwitchOverCue): Promise<Extract<SwitchOverEnd, { kind: 'switched' }>> {
-    await this.warn()
+    await warnOfSource(this.source.node, this.context.onEvent)
     await this.copier.settleUnsure()
     let isFirst = true
     for (let attempt = 0; ;) {
@@ -86,13 +85,6 @@ export class LiveImport {
       }
       await delay(ROUND_MS)
     }
-  }
-
-  private async warn(): Promise<void> {
-    const { node } = this.source
-    const stats = await infoOf(node, 'commandstats')
-    const others = (await databaseSizes(node)).map(({ database }) => database).filter((database) => database !== this.step.source.db)
-    for (const text of clusterWarnings(stats, others)) this.context.onEvent({ kind: 'warning', text })
   }
 
   private tellTaken(): void {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { importLiveFrom, rollBackOperation, type ImportLiveRequest } from '../../../../src-main/trib/api.ts'
+import { importLiveFrom, listJournals, rollBackOperation, type ImportLiveRequest } from '../../../../src-main/trib/api.ts'
 import { Seeded } from '../../../fuzz/seeded.ts'
 import { drawPeopleKeys } from '../../../support/people-data/people-keys.ts'
 import { useStillTime } from '../../../support/still-time.ts'
@@ -54,6 +54,13 @@ describe('a live import', () => {
     expect([source.config.get(LEAST), source.config.get(LAG), source.keysIn()]).toEqual(['0', '0', people])
     expect(cluster.texts).toContainEqual(expect.stringMatching(/^warning: The cluster keeps 1 key\. What clients wrote there does not come back/))
     await expect(rollBackOperation(operation(), shared())).rejects.toMatchObject({ code: 'NO_JOURNAL' })
+  })
+
+  it('counts as unfinished while it is half taken back', async () => {
+    await importLive()
+    source.isDown = true
+    await expect(rollBackOperation(operation(), shared())).rejects.toMatchObject({ code: 'UNREACHABLE' })
+    expect(listJournals(journalFolder)).toMatchObject([{ outcome: undefined, isRollingBack: true }])
   })
 
   it('stops before the switch-over where the cluster has keys of its own, which stay', async () => {

@@ -1,0 +1,38 @@
+import type { ChangeOrigin, EndedOperation, UnfinishedOperation } from '../contract/trib.ts'
+import { canBeUndoneLater, folderOfJournal, isUnderWay, staysAfterRollback, wordsOfPlan } from '../trib/api.ts'
+import type { JournalPlace, JournalState, OperationPlan } from '../trib/api.ts'
+
+/* Journals as the page lists them. */
+
+/** Of each operation in a list. Its record has them all. */
+const MOST_STEPS = 100
+/** Journals of earlier releases may have it in their command line. It must not reach a runbook. */
+const SENTINEL_PASSWORD = / --from-sentinel-pass (?:'[^']*'|\\'|[^ '])+/g
+
+export function isAbout(plan: OperationPlan, members: ReadonlySet<string>): boolean {
+  return plan.nodes.some(({ nodeId }) => members.has(nodeId))
+}
+
+export function originOf({ plan, command, startedBy }: ChangeOrigin & { readonly plan: OperationPlan | undefined }): ChangeOrigin {
+  return { command: command?.replace(SENTINEL_PASSWORD, ''), startedBy, keysStay: plan?.steps.every(staysAfterRollback) }
+}
+
+/** Whether it is done, and can still be taken back. */
+export function isReversible({ header, outcome }: JournalState): boolean {
+  return outcome === 'done' && canBeUndoneLater(header.plan)
+}
+
+export function unfinishedOf({ header, done, isRollingBack, failure }: JournalState, place: JournalPlace): UnfinishedOperation {
+  const { operationId, plan } = header
+  const isHeld = isUnderWay(folderOfJournal(place, operationId), operationId, plan.nodes.map(({ nodeId }) => nodeId))
+  return { ...factsOf(header), stepsDone: done.size, isRollingBack, isUnderWay: isHeld, failure }
+}
+
+export function endedOf(journal: JournalState): EndedOperation {
+  return { ...factsOf(journal.header), endedAt: journal.endedAt, outcome: journal.outcome ?? 'done', isReversible: isReversible(journal) }
+}
+
+function factsOf(header: JournalState['header']): Omit<EndedOperation, 'endedAt' | 'outcome'> {
+  const { operationId, startedAt, plan: { kind, nodes, steps } } = header
+  return { ...originOf(header), operationId, kind, startedAt, stepCount: steps.length, steps: wordsOfPlan({ nodes, steps: steps.slice(0, MOST_STEPS) }) }
+}

@@ -1,0 +1,34 @@
+import { databaseSizes } from '../databases.ts'
+import type { TribListener } from '../event.ts'
+import type { SourcePlace } from '../plan/step.ts'
+import type { TribAccess, TribNode } from '../trib-node.ts'
+import { connectSource } from './import-source.ts'
+import { infoOf } from './live/info-of.ts'
+import { clusterWarnings } from './live/live-words.ts'
+import { refuseClusterNode } from './refuse-cluster-node.ts'
+
+/** Warns of what a server's clients do that a cluster refuses, and of databases that are left behind. @throws TribRefusal, ConnectFailure */
+export async function warnOfSource(node: TribNode, onEvent: TribListener): Promise<void> {
+  const stats = await infoOf(node, 'commandstats')
+  const others = (await databaseSizes(node)).map(({ database }) => database).filter((database) => database !== node.database)
+  for (const text of clusterWarnings(stats, others)) onEvent({ kind: 'warning', text })
+}
+
+interface SourceLook {
+  readonly sourceAccess?: TribAccess | undefined
+  readonly isDryRun?: boolean | undefined
+  readonly onEvent: TribListener
+}
+
+/** Refuses a node of a cluster as the source. A dry run also says what the source has. @throws TribRefusal, ConnectFailure */
+export async function lookAtSource(place: SourcePlace, { sourceAccess, isDryRun, onEvent }: SourceLook): Promise<void> {
+  const node = await connectSource(place, sourceAccess)
+  try {
+    await refuseClusterNode(node)
+    if (isDryRun !== true) return
+    onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
+    await warnOfSource(node, onEvent)
+  } finally {
+    node.close()
+  }
+}

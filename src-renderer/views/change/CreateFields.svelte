@@ -1,0 +1,43 @@
+<script lang="ts">
+  import { parseAddressList } from '../../model/address-input.ts'
+  import { createOf } from '../../model/jobs.ts'
+  import { formatAddress } from '../../model/shard-groups.ts'
+  import { getApp } from '../../state/app.svelte.ts'
+  import type { WantedChange } from '../../state/changes.svelte.ts'
+  import NumberField from './NumberField.svelte'
+  import TextField from './TextField.svelte'
+
+  interface Props {
+    wanted: Extract<WantedChange, { kind: 'create' }>
+    problemOf: (field: 'nodes' | 'replicas') => string | undefined
+    onchoose: (wanted: WantedChange) => void
+  }
+  const { wanted, problemOf, onchoose }: Props = $props()
+  const app = getApp()
+  const text = $derived(app.messages.jobs.create)
+  const first = $derived(wanted.nodes[0]!)
+  let isReplicasChosen = $state(false)
+
+  /** People paste all their addresses, the one that they are connected to among them. */
+  function takeOthers(typed: string) {
+    const nodes = [first, ...(parseAddressList(typed) ?? []).filter((node) => formatAddress(node) !== formatAddress(first))]
+    onchoose(isReplicasChosen ? { ...wanted, nodes } : createOf(nodes))
+  }
+
+  function takeReplicas(replicas = 0) {
+    isReplicasChosen = true
+    onchoose({ ...wanted, replicas })
+  }
+</script>
+
+<TextField
+  kind="lines"
+  label={text.others(formatAddress(first))}
+  value={wanted.nodes.slice(1).map(formatAddress).join('\n')}
+  hint={text.othersHint}
+  problem={problemOf('nodes')}
+  judge={(typed) => (parseAddressList(typed) === undefined ? app.messages.deeds.addressUnknown : undefined)}
+  testId="change-nodes"
+  onchoose={takeOthers}
+/>
+<NumberField label={text.replicas} value={wanted.replicas} least={0} most={100} problem={problemOf('replicas')} testId="change-replicas" onchoose={takeReplicas} />
