@@ -1,6 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { setTimeout as delay } from 'node:timers/promises'
-import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../explorer/small-cluster.ts'
@@ -8,48 +6,13 @@ import { CHROMIUM } from '../support/browser.ts'
 import { isMissing, onPath } from '../support/program.ts'
 import { stopNodes, type TestNode } from '../support/redis-nodes.ts'
 import { until } from '../support/until.ts'
+import { slotCounts } from './changing.ts'
 import { enlarge } from './large-change.ts'
 import { picturesOf } from './pictures-of.ts'
-import { startSandbox, Workbench } from './workbench.ts'
+import { connectTo, startSandbox, Workbench } from './workbench.ts'
+import { Writer } from './writer.ts'
 
-const KEYS = 3000
 const LOOK = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' } as const
-
-/** An application that writes all the time, and notes what went wrong. */
-class Writer {
-  readonly failures: string[] = []
-  private readonly cluster: InstanceType<typeof Redis.Cluster>
-  private isStopped = false
-  private readonly ended: Promise<void>
-
-  constructor(port: number) {
-    this.cluster = new Redis.Cluster([{ host: '127.0.0.1', port }])
-    this.ended = this.write()
-  }
-
-  async fill(): Promise<void> {
-    await Promise.all(Array.from({ length: KEYS }, (_, i) => this.cluster.set(`kept:${i}`, `value-${i}`)))
-  }
-
-  async missing(): Promise<number> {
-    const values = await Promise.all(Array.from({ length: KEYS }, (_, i) => this.cluster.get(`kept:${i}`)))
-    return values.filter((value, i) => value !== `value-${i}`).length
-  }
-
-  async stop(): Promise<void> {
-    this.isStopped = true
-    await this.ended
-    this.cluster.disconnect()
-  }
-
-  private async write(): Promise<void> {
-    for (let i = 0; !this.isStopped; i = (i + 1) % 500) {
-      const wrote = await this.cluster.set(`busy:${i}`, String(i)).then(() => this.cluster.get(`busy:${i}`), (error: unknown) => String(error))
-      if (wrote !== String(i)) this.failures.push(`busy:${i}: ${wrote}`)
-      await delay(2)
-    }
-  }
-}
 
 /** Changing a cluster in the window, as somebody does it who has an application running on it. */
 describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a change of a cluster', () => {
@@ -172,10 +135,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByText('Disconnecting from Shop interrupts the change.').waitFor()
     await page.keyboard.press('Escape')
     await writer.stop()
-    await workbench.crashAndStartAgain()
-    // The app may have its port again, and a new address that differs only after the # opens no new page.
-    await page.goto('about:blank')
-    await page.goto(workbench.url)
+    await workbench.crashAndStartAgain(page)
     await connect('Shop')
     await page.getByTestId('change-unfinished').waitFor()
     await picturesOf(page, 'change-unfinished')
@@ -206,22 +166,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
 
   /** As a cluster in production. */
   async function connect(name: string): Promise<void> {
-    await page.getByTestId('connect').first().click()
-    const dialog = page.getByTestId('connect-dialog')
-    await dialog.locator('[name=address]').fill(`127.0.0.1:${nodes[0]!.port}`)
-    await dialog.locator('[name=name]').fill(name)
-    await dialog.locator('[name=environment]').selectOption('production')
-    await page.getByTestId('connect-submit').click()
-    await dialog.waitFor({ state: 'hidden' })
+    await connectTo(page, nodes[0]!.port, name)
     await page.getByTestId('rail-connection').filter({ hasText: name }).waitFor()
   }
 })
-
-async function slotCounts(ports: readonly number[]): Promise<number[]> {
-  const node = new Redis({ port: ports[0]!, host: '127.0.0.1' })
-  const ranges = (await node.call('cluster', 'slots')) as [number, number, [string, number]][]
-  node.disconnect()
-  const counts = new Map<number, number>()
-  for (const [first, last, [, port]] of ranges) counts.set(port, (counts.get(port) ?? 0) + last - first + 1)
-  return [...counts].sort(([a], [b]) => a - b).map(([, count]) => count)
-}

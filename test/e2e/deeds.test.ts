@@ -1,14 +1,14 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import { Redis } from 'ioredis'
 import type { Locator, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../support/redis-nodes.ts'
 import { until } from '../support/until.ts'
 import { seriousFindings } from './accessible.ts'
+import { carryOut, dragFirstSlots, placeOfSlot, slotCounts, slotTable } from './changing.ts'
 import { picturesOf } from './pictures-of.ts'
 import { startSandbox, Workbench } from './workbench.ts'
+import { Writer } from './writer.ts'
 
 /** Changing a cluster from where one sees it, without a typed command. */
 describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be done to a cluster', () => {
@@ -90,7 +90,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
     expect(await offered()).toBeGreaterThan(3)
     await page.getByTestId('topology-graph').click()
     await page.keyboard.press('Control+3')
-    const slot = await placeOfSlot(9000)
+    const slot = await placeOfSlot(page, 9000)
     await page.mouse.click(slot.x, slot.y, { button: 'right' })
     expect(await offered()).toBeGreaterThan(3)
     await page.keyboard.press('Control+1')
@@ -133,38 +133,13 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
   })
 
   it('moves slots that are dragged to another shard, while a client writes', async () => {
-    const client = new Redis.Cluster(ports.map((port) => ({ host: '127.0.0.1', port })))
-    const failures: unknown[] = []
-    let written = 0
-    let isWriting = true
-    const writing = (async () => {
-      while (isWriting) {
-        await client.set(`user:${written % 500}`, written++).catch((error: unknown) => failures.push(error))
-        await sleep(2)
-      }
-    })()
-    await page.keyboard.press('Control+3')
-    await dragOver(await placeOfSlot(0), await placeOfSlot(1149))
-    const from = await placeOfSlot(600)
-    await page.mouse.move(from.x, from.y)
-    await page.mouse.down()
-    await page.mouse.move(from.x + 30, from.y + 30, { steps: 3 })
-    const place = page.getByTestId('drop-bar').locator('li').last()
-    await place.waitFor()
-    const target = Number((await place.innerText()).match(/127\.0\.0\.1:(\d+)/)![1])
-    const box = (await place.boundingBox())!
-    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 5 })
-    await until('it says where the slots would go', async () => (await page.getByTestId('carried').innerText()).includes(String(target)))
-    await screenshot(page, 'deeds-dragging')
-    await page.mouse.up()
-    await page.getByTestId('change-start').click()
-    await until('the slots have moved', async () => (await ownerOf(1149)) === target && (await ownerOf(0)) === target, 60_000).finally(() => (isWriting = false))
-    await writing
-    expect(failures).toEqual([])
-    expect(written).toBeGreaterThan(100)
-    const kept = await Promise.all(Array.from({ length: Math.min(500, written) }, (_, index) => client.get(`user:${index}`)))
-    expect(kept.every((value) => value !== null)).toBe(true)
-    client.disconnect()
+    const writer = new Writer(ports[0]!)
+    onTestFinished(() => writer.stop())
+    await writer.fill()
+    const target = await dragFirstSlots(page, 1150)
+    await carryOut(page)
+    expect((await slotTable(ports[0]!))[0]).toEqual({ first: 0, last: 1149, port: target })
+    expect([writer.failures, await writer.missing()]).toEqual([[], 0])
   })
 
   it('is advised where something should not stay so, and a new user rebalances', async () => {
@@ -174,7 +149,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
     await picturesOf(page, 'deeds-advice')
     await page.getByTestId('advice-rebalance').click()
     await page.getByTestId('change-start').click()
-    await until('all have their share', async () => (await shares()).every((count) => Math.abs(count - 16384 / 3) < 200), 30_000)
+    await until('all have their share', async () => (await slotCounts(ports)).every((count) => Math.abs(count - 16384 / 3) < 200), 30_000)
   })
 
   it('complained of nothing', () => {
@@ -201,36 +176,5 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
 
   async function portOf(role: 'primary' | 'replica'): Promise<number> {
     return Number((await page.locator(`g.node[data-role=${role}]`).first().getAttribute('data-testid'))?.split('-').at(-1))
-  }
-
-  async function placeOfSlot(slot: number): Promise<{ x: number; y: number }> {
-    const map = page.getByTestId('slot-map')
-    const box = (await map.boundingBox())!
-    const [cell, x, y] = await Promise.all(['data-cell', 'data-x', 'data-y'].map(async (name) => Number(await map.getAttribute(name))))
-    return { x: box.x + x! + ((slot % 128) + 0.5) * cell!, y: box.y + y! + (Math.floor(slot / 128) + 0.5) * cell! }
-  }
-
-  async function dragOver(from: { x: number; y: number }, to: { x: number; y: number }): Promise<void> {
-    await page.mouse.move(from.x, from.y)
-    await page.mouse.down()
-    await page.mouse.move(to.x, to.y, { steps: 5 })
-    await page.mouse.up()
-  }
-
-  async function slotTable(): Promise<[number, number, [string, number]][]> {
-    const one = new Redis({ port: ports[0]!, host: '127.0.0.1' })
-    const table = (await one.call('cluster', 'slots')) as [number, number, [string, number]][]
-    one.disconnect()
-    return table
-  }
-
-  async function ownerOf(slot: number): Promise<number> {
-    return (await slotTable()).find(([first, last]) => first <= slot && slot <= last)![2][1]
-  }
-
-  async function shares(): Promise<number[]> {
-    const counts = new Map<number, number>()
-    for (const [first, last, [, port]] of await slotTable()) counts.set(port, (counts.get(port) ?? 0) + last - first + 1)
-    return [...counts.values()]
   }
 })

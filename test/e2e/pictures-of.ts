@@ -13,8 +13,9 @@ export async function picturesOf(page: Page, name: string): Promise<void> {
   for (const { width, height, colorScheme } of LOOKS) {
     await page.setViewportSize({ width, height })
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    for (const language of ['en', 'zh']) {
+    for (let turn = 0; turn < 2; turn++) {
       await page.waitForTimeout(300)
+      const language = await page.evaluate(() => document.documentElement.lang.slice(0, 2))
       await screenshot(page, `${name}-${width}-${language}`)
       // An open dialog covers it.
       await page.getByTestId('language-toggle').evaluate((button: HTMLElement) => button.click())

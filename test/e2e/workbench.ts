@@ -33,10 +33,13 @@ export class Workbench {
     return new Workbench(app, url, await launchChromium(), home, surroundings)
   }
 
-  /** kill -9, and a new start with the same data folder. */
-  async crashAndStartAgain(): Promise<void> {
+  /** kill -9, and a new start with the same data folder. The page shows the new one. */
+  async crashAndStartAgain(page: Page): Promise<void> {
     await this.app.stop('SIGKILL')
     Object.assign(this, await startApp(this.env))
+    // The app may have its port again, and a new address that differs only after the # opens no new page.
+    await page.goto('about:blank')
+    await page.goto(this.url)
   }
 
   async visit(look: Look, onSocket: (socket: WebSocket) => void = () => undefined): Promise<{ page: Page; context: BrowserContext }> {
@@ -70,10 +73,14 @@ export async function startSandbox(page: Page): Promise<number[]> {
   return [...new Set(marks.map((mark) => Number(mark.split('-').at(-1))))].sort((a, b) => a - b)
 }
 
-/** Connects to a server on this machine by way of the dialog. */
-export async function connectTo(page: Page, port: number): Promise<void> {
+/** Connects to a server on this machine by way of the dialog. With a name, the connection is marked as production. */
+export async function connectTo(page: Page, port: number, productionName?: string): Promise<void> {
   await page.getByTestId('connect').first().click()
   await page.getByTestId('connect-dialog').locator('[name=address]').fill(`127.0.0.1:${port}`)
+  if (productionName !== undefined) {
+    await page.getByTestId('connect-dialog').locator('[name=name]').fill(productionName)
+    await page.getByTestId('connect-dialog').locator('[name=environment]').selectOption('production')
+  }
   await page.getByTestId('connect-submit').click()
   await page.getByTestId('connect-dialog').waitFor({ state: 'hidden' })
 }
