@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config'
 import { pureTests } from './test/suite/pure-tests.ts'
 
 const pure = pureTests()
-const shared = { testTimeout: 30_000, hookTimeout: 60_000 }
+const shared = { testTimeout: 30_000, hookTimeout: 60_000, fsModuleCache: true }
 
 export default defineConfig({
   test: {

@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 
 const ROOT = join(import.meta.dirname, '../..')
-/** Suites of their own. */
-const APART = ['test/e2e/', 'test/interop/', 'test/bench/']
+/** Suites of their own, and the simulator: it computes for half a minute, which it can do while tests with servers wait. */
+const APART = ['test/e2e/', 'test/interop/', 'test/bench/', 'test/sim/']
 /** Whoever imports one of these starts servers, processes or threads, or talks to them. */
 const IMPURE = /^(node:(net|http|child_process|worker_threads)|ioredis|redis|playwright-core|ws)$/
 /** The same for our own: a whole node, a sandbox, the program. */
