@@ -1,5 +1,7 @@
+import { change } from './change.ts'
 import { failover } from './failover.ts'
 import { hundred } from './hundred.ts'
+import { launch } from './launch.ts'
 import { memory } from './memory.ts'
 import { path } from './path.ts'
 import { router } from './router.ts'
@@ -9,7 +11,7 @@ import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch }
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]

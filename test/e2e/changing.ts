@@ -60,8 +60,8 @@ export async function placeOfSlot(page: Page, slot: number): Promise<{ x: number
   return { x: box.x + x! + ((slot % 128) + 0.5) * cell!, y: box.y + y! + (Math.floor(slot / 128) + 0.5) * cell! }
 }
 
-/** Selects the first slots on the map and drags them onto the last shard. @returns the port of its primary */
-export async function dragFirstSlots(page: Page, count: number): Promise<number> {
+/** Selects the first slots on the map and begins to drag them. */
+export async function pickUpFirstSlots(page: Page, count: number): Promise<void> {
   const moveTo = ({ x, y }: { x: number; y: number }): Promise<void> => page.mouse.move(x, y, { steps: 5 })
   await page.keyboard.press('Control+3')
   await page.getByTestId('slot-map').click({ trial: true }) // This waits until the map stands still.
@@ -73,10 +73,15 @@ export async function dragFirstSlots(page: Page, count: number): Promise<number>
   await moveTo(from)
   await page.mouse.down()
   await moveTo({ x: from.x + 30, y: from.y + 30 })
+}
+
+/** Drags the first slots onto the last shard. @returns the port of its primary */
+export async function dragFirstSlots(page: Page, count: number): Promise<number> {
+  await pickUpFirstSlots(page, count)
   const place = page.getByTestId('drop-bar').locator('li').last()
   const target = Number(/127\.0\.0\.1:(\d+)/.exec(await place.innerText())![1])
   const box = (await place.boundingBox())!
-  await moveTo({ x: box.x + box.width / 2, y: box.y + box.height / 2 })
+  await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 5 })
   await until('it says where the slots would go', async () => (await page.getByTestId('carried').innerText()).includes(String(target)))
   await screenshot(page, 'deeds-dragging')
   await page.mouse.up()

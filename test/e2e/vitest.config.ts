@@ -7,7 +7,7 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // Each file has a browser and servers of its own, and waits for them half of the time.
-    maxWorkers: 2,
+    maxWorkers: 3,
     sequence: { sequencer: longestFirst('looks', 'topology') },
     reporters: ['default'],
   },

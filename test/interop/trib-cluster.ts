@@ -8,7 +8,7 @@ import { type ServerKind, startNodes, stopNodes, type TestNode, untilClusterOk }
 import { cliProgram } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 
-export const CLUSTER_ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '3000', '--save', '', '--appendonly', 'no']
+export const CLUSTER_ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '3000', '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0']
 const DEBUG_ARGUMENTS = ['--enable-debug-command', 'yes']
 
 /** A cluster a test does things to with `slotscope trib`, with journals of its own. */

@@ -6,8 +6,8 @@ export default defineConfig({
     include: ['test/interop/**/*.test.ts'],
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    // Each file runs servers of its own, and waits for them half of the time: two cores carry four.
-    maxWorkers: 4,
+    // Each file runs servers of its own, and waits for them half of the time: two cores carry five.
+    maxWorkers: 5,
     sequence: { sequencer: longestFirst('trib-safe-moves', 'trib-atomic', 'trib-crash', 'installed', 'trib-client-between', 'trib-story', 'trib-membership', 'trib-fix', 'mixed-quorum', 'from-files', 'trib-stray-keys', 'trib-drawn', 'trib-restarted-nodes', 'trib-data') },
     reporters: ['default'],
   },
