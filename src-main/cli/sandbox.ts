@@ -53,7 +53,7 @@ const ROLE_WORDS = [['primary', 'primary', 'primaries'], ['replica', 'replica', 
 function addUpOptions(up: Command): Command {
   return up
     .option('--name <name>', 'name of the sandbox (default: "sandbox-1", or the next free number)')
-    .addOption(new Option('--mode <mode>', 'what the nodes form (default: "cluster")').choices(Object.keys(SANDBOX_MODES)))
+    .addOption(new Option('--mode <mode>', 'what the nodes form; "empty" starts the nodes of a cluster without joining them (default: "cluster")').choices(Object.keys(SANDBOX_MODES)))
     .addOption(new Option('--masters <n>', 'number of primaries (default: 3 in a cluster; other modes have one)').argParser(wholeNumber(1, 100)))
     .addOption(new Option('--replicas <n>', 'number of replicas per primary (default: 1 in a cluster, 2 in other modes)').argParser(wholeNumber(0, 5)))
     .option('--chain', 'with --mode replication: each replica copies from the one before it')
@@ -119,10 +119,10 @@ function crashReporter(io: CliIo): (snapshot: SandboxSnapshot) => void {
   }
 }
 
-function readyLine({ name, engine, nodes, readyMs }: SandboxSnapshot): string {
+function readyLine({ name, engine, mode, nodes, readyMs }: SandboxSnapshot): string {
   const ports = nodes.map((node) => node.port)
   const where = `${nodes[0]?.host}:${least(ports)}-${greatest(ports)}`
-  return `Sandbox "${name}" is ready in ${readyMs} ms: ${nodesInWords(nodes)} (${engine}) on ${where}. Ctrl-C stops it.`
+  return `Sandbox "${name}" is ready in ${readyMs} ms: ${nodesInWords(nodes, mode)} (${engine}) on ${where}. Ctrl-C stops it.`
 }
 
 /** "1 primary, 2 replicas and 3 sentinels" */
@@ -133,7 +133,8 @@ function inWords(roles: readonly NodeRole[]): string {
 }
 
 /** "3 primaries and 3 replicas, with 2 nodes that are no members" */
-function nodesInWords(nodes: readonly SandboxNode[]): string {
+function nodesInWords(nodes: readonly SandboxNode[], mode: SandboxModeName | undefined): string {
+  if (mode === 'empty') return `${nodes.length} nodes that are not a cluster yet`
   const members = nodes.filter(({ membership }) => membership === 'member')
   const others = nodes.length - members.length
   const beside = others === 0 ? '' : `, with ${others === 1 ? '1 node that is no member' : `${others} nodes that are no members`}`
@@ -161,7 +162,7 @@ function list(io: CliIo, json: boolean): void {
   }
   if (found.length === 0) io.stdout.write('No sandboxes. `slotscope sandbox up` starts one.\n')
   for (const { name, pid, description } of found) {
-    const what = description === undefined ? '' : `, ${nodesInWords(nodesIn(description))} (${description.engine}) from port ${description.ports[0]}`
+    const what = description === undefined ? '' : `, ${nodesInWords(nodesIn(description), description.mode)} (${description.engine}) from port ${description.ports[0]}`
     io.stdout.write(`${name}: ${pid === undefined ? 'data kept' : `running as process ${pid}`}${what}\n`)
   }
 }

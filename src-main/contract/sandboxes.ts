@@ -14,7 +14,7 @@ export const sandboxSchemas = {
     port: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1024), v.maxValue(55535))),
     engine: v.optional(v.picklist(['embedded', 'redis-server', 'valkey-server'])),
     /** What the nodes form; a cluster when left out. */
-    mode: v.optional(v.picklist(['cluster', 'replication', 'sentinel'])),
+    mode: v.optional(v.picklist(['cluster', 'replication', 'sentinel', 'empty'])),
     /** Only for replication: each replica copies from the one before it. */
     chain: v.optional(v.boolean()),
     /** Keep the data when the sandbox stops, until `sandbox.remove`. */
@@ -59,7 +59,8 @@ export interface SandboxInfo {
   readonly keepsData: boolean
   readonly name: string
   readonly engine: 'embedded' | 'redis-server' | 'valkey-server'
-  readonly mode: 'cluster' | 'replication' | 'sentinel'
+  /** `empty`: nodes in cluster mode that the user joins. It becomes `cluster` when every slot has an owner. */
+  readonly mode: 'cluster' | 'replication' | 'sentinel' | 'empty'
   readonly status: 'starting' | 'ready' | 'stopping' | 'stopped' | 'failed'
   readonly reason: string | undefined
   readonly nodes: readonly SandboxNodeInfo[]

@@ -1,5 +1,6 @@
+import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
-import { parseClusterNodes, type ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
+import { countSlots, parseClusterNodes, type ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
 import { NodeConnection } from '../explorer/node-connection.ts'
 import { HOST } from './host.ts'
 import type { RoleKeeper } from './kept-roles.ts'
@@ -20,8 +21,12 @@ export class ClusterWatch implements RoleKeeper {
   #connection: NodeConnection | undefined
   #looking: Promise<void> | undefined
   #isClosed = false
+  /** Set for as long as the nodes are no cluster yet. */
+  #onBuilt: (() => void) | undefined
 
-  constructor(board: NodeBoard) {
+  /** @param onBuilt for nodes that were started empty: called once, when every slot has an owner. Until then nobody can leave. */
+  constructor(board: NodeBoard, onBuilt?: () => void) {
+    this.#onBuilt = onBuilt
     this.#board = board
     this.#timer = setInterval(() => void this.note(), LOOK_EVERY_MS)
     this.#timer.unref()
@@ -41,9 +46,18 @@ export class ClusterWatch implements RoleKeeper {
 
   async #look(): Promise<void> {
     const lines = await this.#ask()
-    if (lines === undefined) return
+    if (lines === undefined || this.#isClosed) return
+    this.#noteBuilt(lines)
     for (const { nodeId, slotRanges } of lines) if (slotRanges.length > 0) this.#served.add(nodeId)
     for (const node of this.#board.list) this.#take(node, lineOf(node, lines))
+  }
+
+  /** Nodes that the new cluster doesn't know have not left it. They can still join. */
+  #noteBuilt(lines: NodeBeliefs): void {
+    if (this.#onBuilt === undefined) return
+    for (const node of this.#board.list) if (lineOf(node, lines) === undefined) this.#board.setMembership(node.port, 'waiting')
+    this.#onBuilt()
+    this.#onBuilt = undefined
   }
 
   #take({ port, nodeId, role, membership, status }: SandboxNode, line: ClusterNodeLine | undefined): void {
@@ -67,7 +81,8 @@ export class ClusterWatch implements RoleKeeper {
     const running = this.#board.list.filter(({ status, membership }) => status === 'running' && membership === 'member').map(({ port }) => port)
     for (const port of running.sort((a, b) => Number(b === last) - Number(a === last))) {
       const beliefs = await this.#beliefsOf(port)
-      if (beliefs !== undefined && (myselfIn(beliefs)?.slotRanges.length ?? 0) > 0) return beliefs
+      if (beliefs === undefined || (myselfIn(beliefs)?.slotRanges.length ?? 0) === 0) continue
+      if (this.#onBuilt === undefined || countSlots(beliefs.flatMap(({ slotRanges }) => slotRanges)) === SLOT_COUNT) return beliefs
     }
     return undefined
   }

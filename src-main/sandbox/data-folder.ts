@@ -19,6 +19,8 @@ export interface SandboxDescription {
   readonly engine: string
   /** Missing in folders of older versions, which only knew clusters. */
   readonly mode?: SandboxModeName | undefined
+  /** The mode of its first start. It differs from `mode` once empty nodes have been made a cluster. */
+  readonly firstMode?: SandboxModeName | undefined
   readonly masters: number
   readonly replicas: number
   readonly chain?: boolean | undefined

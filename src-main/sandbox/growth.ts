@@ -2,6 +2,7 @@ import { greatest } from '../engine/extremes.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { HOST } from './host.ts'
+import { SANDBOX_MODES } from './modes/modes.ts'
 import { reserveNear, type PortReservation } from './ports.ts'
 import { withNode } from './places.ts'
 import { SandboxRefusal } from './refusal.ts'
@@ -14,7 +15,7 @@ const MOST_NODES_AT_ONCE = 100
  * @throws SandboxRefusal after removing them again
  */
 export async function addNodes(nodes: SandboxNodes, count: number): Promise<NodeAddress[]> {
-  if (nodes.plan.mode !== 'cluster') throw new SandboxRefusal('UNSUPPORTED', 'only a cluster takes further nodes')
+  if (SANDBOX_MODES[nodes.plan.mode].hasBus !== true) throw new SandboxRefusal('UNSUPPORTED', 'only a cluster takes further nodes')
   if (!Number.isInteger(count) || count < 1 || count > MOST_NODES_AT_ONCE) throw new SandboxRefusal('BAD_OPTIONS', `1 to ${MOST_NODES_AT_ONCE} nodes can be added at once, not ${count}`)
   const { board } = nodes
   const ports = await nodes.startNew(() => reserveUnused(nodes, count), async (reserved) => {

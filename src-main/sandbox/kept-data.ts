@@ -10,7 +10,9 @@ import { SandboxRefusal } from './refusal.ts'
 export function optionsOnKept(options: SandboxOptions, kept: SandboxDescription): SandboxOptions {
   const was = { mode: kept.mode ?? 'cluster', engine: kept.engine as SandboxEngine, masters: kept.masters, replicas: kept.replicas, chain: kept.chain ?? false, port: kept.firstPort ?? kept.ports[0] }
   const names = Object.keys(was) as (keyof typeof was)[]
-  if (names.every((name) => options[name] === undefined || options[name] === was[name])) return { ...options, ...was }
+  // The command that started empty nodes also starts the cluster that they have become.
+  const asked = options.mode === kept.firstMode ? { ...options, mode: was.mode } : options
+  if (names.every((name) => asked[name] === undefined || asked[name] === was[name])) return { ...options, ...was }
   const nodes = `${kept.masters} ${kept.masters === 1 ? 'primary' : 'primaries'} with ${kept.replicas} ${kept.replicas === 1 ? 'replica' : 'replicas'} each`
   const where = `mode ${was.mode}, ${was.engine}, from port ${was.port}`
   throw new SandboxRefusal('NAME_TAKEN', `"${kept.name}" has kept data of ${nodes} (${where}); start it so, or take another name`)

@@ -21,7 +21,7 @@ export interface SandboxOptions {
   /** First of consecutive client ports; when left out, the first free run from 7000 on. */
   readonly port?: number | undefined
   readonly engine?: SandboxEngine | undefined
-  /** What the nodes form; a cluster by default. */
+  /** What the nodes form; a cluster by default. 'empty' starts the nodes of a cluster without joining them. */
   readonly mode?: SandboxModeName | undefined
   /** cluster-node-timeout, or Sentinel's down-after-milliseconds; 5000 when left out, short enough to watch a failure being noticed. */
   readonly nodeTimeoutMs?: number | undefined

@@ -112,7 +112,7 @@ export class SandboxStart {
   }
 
   get #offsets(): readonly number[] | undefined {
-    return this.#nodes.plan.mode === 'cluster' ? undefined : WITHOUT_BUS
+    return this.#mode.hasBus === true ? undefined : WITHOUT_BUS
   }
 
   #checkCancelled(): void {

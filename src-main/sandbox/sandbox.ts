@@ -169,12 +169,20 @@ export class Sandbox {
     await start.openNodes(options.port)
     const { engine, mode, masters, replicas, chain, keep, appendOnly } = this.#plan
     const ports = this.#board.list.map(({ port }) => port)
-    this.#describe({ name: folder.name, engine, mode, masters, replicas, chain, ports, firstPort: options.port ?? ports[0], keep, appendOnly, roles: kept?.roles })
+    this.#describe({ name: folder.name, engine, mode, firstMode: kept?.firstMode ?? mode, masters, replicas, chain, ports, firstPort: options.port ?? ports[0], keep, appendOnly, roles: kept?.roles })
     await start.join()
     this.#isFormed = true
     this.#control = await openControl(folder.path, this.sandboxId, (request) => this.#obey(request))
     this.#describe({ control: this.#control.path })
-    this.#roles = SANDBOX_MODES[mode].files === undefined ? new ClusterWatch(this.#board) : new KeptRoles(folder, this.#board)
+    const onBuilt = mode === 'empty' ? () => this.#becomeCluster() : undefined
+    this.#roles = SANDBOX_MODES[mode].files === undefined ? new ClusterWatch(this.#board, onBuilt) : new KeptRoles(folder, this.#board)
+  }
+
+  /** From now on it is a cluster like any other, also at its next start. */
+  #becomeCluster(): void {
+    this.#plan = { ...this.#plan, mode: 'cluster' }
+    this.#describe({ mode: 'cluster' })
+    this.#changed()
   }
 
   #describe(change: Partial<SandboxDescription>): void {

@@ -9,6 +9,7 @@ export const cluster: SandboxMode = {
   masters: { least: 3, most: Infinity, usual: 3 },
   replicas: { least: 0, most: Infinity, usual: 1 },
   sentinels: 0,
+  hasBus: true,
   takes: ['nodeTimeoutMs', 'atomicSlotMigration'],
   settings: ({ nodeTimeoutMs }) => [['cluster-enabled', 'yes'], ['cluster-config-file', CLUSTER_FILE], ['cluster-node-timeout', String(nodeTimeoutMs)]],
   form: (host, nodes, { replicas }, signal) => formCluster(host, nodes, replicas, signal),

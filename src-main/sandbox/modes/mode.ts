@@ -61,6 +61,8 @@ export interface SandboxMode {
   readonly replicas: Amount
   /** How many sentinels it has beside its servers. They have the last ports. */
   readonly sentinels: number
+  /** The nodes run in cluster mode, so each needs a second port for the cluster bus. */
+  readonly hasBus?: boolean
   /** The options that not every mode has. */
   readonly takes: readonly ('chain' | 'nodeTimeoutMs' | 'atomicSlotMigration')[]
   /** redis.conf settings of every server, beyond those that all sandboxes share. */
@@ -69,7 +71,7 @@ export interface SandboxMode {
   files?(nodes: readonly NodeAddress[], plan: ModePlan): readonly ConfigFile[]
   /** The name by which the sentinels know the primary. */
   readonly primaryName?: string
-  /** Joins nodes that have just been started on empty folders. Needn't wait until they are ready. Undefined if they know each other already. */
+  /** Joins nodes that have just been started on empty folders. Needn't wait until they are ready. Undefined if they know each other already, or are to stay apart. */
   form?(host: NodeHost, nodes: readonly NodeAddress[], plan: ModePlan, signal: AbortSignal): Promise<void>
   /** Waits until the nodes can be used, and could take over from each other. @throws SandboxRefusal TIMEOUT, CANCELLED */
   untilReady(nodes: readonly NodePlace[], options: ReadyOptions): Promise<NodeIdentity[]>

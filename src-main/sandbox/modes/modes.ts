@@ -1,10 +1,11 @@
 import { cluster } from './cluster.ts'
+import { empty } from './empty.ts'
 import type { SandboxMode } from './mode.ts'
 import { replication } from './replication.ts'
 import { sentinel } from './sentinel.ts'
 
 /** What a sandbox's nodes can form, by the name that `--mode` takes. */
-export const SANDBOX_MODES = { cluster, replication, sentinel } as const satisfies Record<string, SandboxMode>
+export const SANDBOX_MODES = { cluster, replication, sentinel, empty } as const satisfies Record<string, SandboxMode>
 
 export type SandboxModeName = keyof typeof SANDBOX_MODES
 
