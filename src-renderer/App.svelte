@@ -8,6 +8,7 @@
   import SplitHandle from './components/SplitHandle.svelte'
   import { BackButton } from './state/back-button.ts'
   import { setApp, type App } from './state/app.svelte.ts'
+  import { noticeStep } from './state/trial-actions.ts'
   import { grantWish } from './state/wishes.ts'
   import Centre from './views/Centre.svelte'
   import ChangeDialog from './views/change/ChangeDialog.svelte'
@@ -37,6 +38,8 @@
   $effect(() => {
     if (app.loaded) void app.bridge.call('app.greet', { language: app.language.tag })
   })
+
+  $effect(() => noticeStep(app))
 
   // A page that crashes has no time to keep anything.
   $effect(() => {
@@ -99,8 +102,8 @@
 {:else if layout.dialog === 'palette'}
   <CommandPalette onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'confirm' && layout.confirmation !== undefined}
-  {@const { title, lead, deed, run } = layout.confirmation}
-  <ConfirmDialog {title} {lead} {deed} grave testId="confirm" onclose={() => (layout.dialog = undefined)} onconfirm={run} />
+  {@const { title, lead, deed, isHarmless, run } = layout.confirmation}
+  <ConfirmDialog {title} {lead} {deed} grave={isHarmless !== true} testId="confirm" onclose={() => (layout.dialog = undefined)} onconfirm={run} />
 {:else if layout.dialog === 'question'}
   {#key layout.question}
     <CommandPalette question={layout.question} onclose={() => (layout.dialog = undefined)} />

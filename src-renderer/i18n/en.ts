@@ -7,6 +7,8 @@ import { connectEn } from './connect-en.ts'
 import { traceLabEn } from './trace-lab-en.ts'
 import { troubleEn } from './trouble-en.ts'
 import { replicationEn } from './replication-en.ts'
+import { lessonsEn } from './lessons-en.ts'
+import { termsEn } from './terms-en.ts'
 import { trialsEn } from './trials-en.ts'
 import { sentinelEventsEn } from './sentinel-events-en.ts'
 import { sandboxNodesEn } from './sandbox-nodes-en.ts'
@@ -31,6 +33,8 @@ export const en = {
   ...withoutClusterEn,
   ...replicationEn,
   ...sentinelEventsEn,
+  ...lessonsEn,
+  ...termsEn,
   ...trialsEn,
   app: {
     offline: 'Connection to Slotscope lost. Trying again…',
@@ -82,11 +86,6 @@ export const en = {
     orConnect: 'or connect to a running cluster',
     goOn: (names: string) => `Open again: ${names}`,
     thenHeading: 'Then try this',
-    steps: {
-      set: 'Write a key. The terminal follows the redirect, as redis-cli -c does.',
-      trace: 'Open Trace to see which node was asked, what it answered, and why.',
-      lookup: 'Find out why two keys cannot be used in one command.',
-    },
     progress: {
       ports: 'Finding free ports',
       nodes: 'Starting nodes',
@@ -101,11 +100,12 @@ export const en = {
     namePlaceholder: 'chosen for you',
     nameInvalid: 'Use up to 40 letters (a–z), digits, spaces, _ or -, and start with a letter or digit.',
     mode: 'What to start',
-    modes: { cluster: 'Cluster', replication: 'Replication', sentinel: 'Sentinel' },
+    modes: { cluster: 'Cluster', replication: 'Replication', sentinel: 'Sentinel', empty: 'Empty nodes' },
     modeHints: {
       cluster: 'Primaries share the keys, and their replicas stand by',
       replication: 'One primary, copied by its replicas',
       sentinel: 'Three sentinels replace the primary when it fails',
+      empty: 'The nodes for a cluster, which you join yourself',
     },
     masters: 'Primaries',
     replicas: 'Replicas',
@@ -158,6 +158,7 @@ export const en = {
     states: { ok: 'ok', fail: 'fail', unknown: 'unknown' },
     slotsServed: (assigned: string, total: string) => `${assigned} of ${total} slots served`,
     slotsShort: 'slots',
+    howNodesAgree: 'A node marks one that does not answer as PFAIL, and a quorum makes that FAIL. Of two claims to a slot, the one with the higher epoch wins.',
     epoch: (epoch: string) => `epoch ${epoch}`,
     role: { primary: 'primary', replica: 'replica', unknown: 'role unknown' },
     health: {

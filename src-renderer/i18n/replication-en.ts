@@ -64,7 +64,7 @@ export const replicationEn = {
     label: 'Sentinels and what they believe',
     group: (name: string, primary: string) => `${name}: ${primary}`,
     rule: (quorum: number, majority: number, all: number, wait: string) =>
-      `A sentinel suspects the primary after ${wait} without an answer (SDOWN). When ${quorum} of ${all} do, it counts as down (ODOWN). One sentinel then replaces it, if ${majority} of ${all} vote for it.`,
+      `A sentinel suspects the primary after ${wait} without an answer (SDOWN). When ${quorum} of ${all} do, that is the quorum, and it counts as down (ODOWN). One sentinel then replaces it, if ${majority} of ${all} vote for it.`,
     columns: { sentinel: 'Sentinel', primary: 'Says the primary is', opinion: 'and that it is', others: 'Knows', epoch: 'Config epoch' },
     epochHint: 'The version of the configuration. It rises with every failover, and sentinels take over the newest.',
     opinion: { fine: 'up', suspected: 'suspected (SDOWN)', down: 'down (ODOWN)', failingOver: 'being replaced' },

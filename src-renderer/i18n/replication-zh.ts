@@ -65,7 +65,7 @@ export const replicationZh: Wording<typeof replicationEn> = {
     label: '哨兵及其看法',
     group: (name, primary) => `${name}：${primary}`,
     rule: (quorum, majority, all, wait) =>
-      `哨兵在 ${durationZh(wait)}内收不到主节点的响应，就会怀疑它（主观下线 SDOWN）。${all} 个哨兵中有 ${quorum} 个这样认为，它就算已下线（客观下线 ODOWN）。随后由一个哨兵替换它，前提是得到 ${all} 票中的 ${majority} 票。`,
+      `哨兵在 ${durationZh(wait)}内收不到主节点的响应，就会怀疑它（主观下线 SDOWN）。${all} 个哨兵中有 ${quorum} 个这样认为，即达到法定人数，它就算已下线（客观下线 ODOWN）。随后由一个哨兵替换它，前提是得到 ${all} 票中的 ${majority} 票。`,
     columns: { sentinel: '哨兵', primary: '它认为主节点是', opinion: '状态', others: '认识', epoch: '配置纪元' },
     epochHint: '配置的版本号。每次故障转移后都会增加，哨兵以最新的为准。',
     opinion: { fine: '正常', suspected: '疑似下线（SDOWN）', down: '已下线（ODOWN）', failingOver: '正在替换' },

@@ -8,6 +8,8 @@ import { terminalZh } from './terminal-zh.ts'
 import { connectZh } from './connect-zh.ts'
 import { traceLabZh } from './trace-lab-zh.ts'
 import { replicationZh } from './replication-zh.ts'
+import { lessonsZh } from './lessons-zh.ts'
+import { termsZh } from './terms-zh.ts'
 import { trialsZh } from './trials-zh.ts'
 import { sentinelEventsZh } from './sentinel-events-zh.ts'
 import { toldZh } from './told-zh.ts'
@@ -31,6 +33,8 @@ export const zhCN: Messages = {
   ...withoutClusterZh,
   ...replicationZh,
   ...sentinelEventsZh,
+  ...lessonsZh,
+  ...termsZh,
   ...trialsZh,
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',
@@ -81,11 +85,6 @@ export const zhCN: Messages = {
     orConnect: '或连接到正在运行的集群',
     goOn: (names) => `重新打开：${names}`,
     thenHeading: '接下来可以试试',
-    steps: {
-      set: '写入一个键。终端会像 redis-cli -c 一样跟随重定向。',
-      trace: '打开“追踪”，看看命令发给了哪个节点、它如何回复，以及为什么。',
-      lookup: '看看为什么两个键不能用在同一条命令中。',
-    },
     progress: {
       ports: '查找空闲端口',
       nodes: '启动节点',
@@ -100,11 +99,12 @@ export const zhCN: Messages = {
     namePlaceholder: '自动命名',
     nameInvalid: '最多 40 个字符，可用英文字母、数字、空格、_ 和 -，以英文字母或数字开头。',
     mode: '启动什么',
-    modes: { cluster: '集群', replication: '主从复制', sentinel: '哨兵' },
+    modes: { cluster: '集群', replication: '主从复制', sentinel: '哨兵', empty: '空节点' },
     modeHints: {
       cluster: '多个主节点分担所有键，副本可接替主节点',
       replication: '一个主节点，由副本复制其数据',
       sentinel: '主从复制，另有三个哨兵在主节点故障时自动切换',
+      empty: '组成集群所需的节点，由你亲手组建',
     },
     masters: '主节点',
     replicas: '副本',
@@ -157,6 +157,7 @@ export const zhCN: Messages = {
     states: { ok: '正常', fail: '故障（fail）', unknown: '未知' },
     slotsServed: (assigned, total) => `可用的槽 ${assigned} / ${total}`,
     slotsShort: '槽',
+    howNodesAgree: '节点会把没有响应的节点标为 PFAIL，达到法定人数后变为 FAIL。两个节点争同一个槽时，纪元较大者获胜。',
     epoch: (epoch) => `纪元 ${epoch}`,
     role: { primary: '主节点', replica: '副本', unknown: '角色未知' },
     health: {

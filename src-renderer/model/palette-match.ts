@@ -3,6 +3,8 @@ export interface Findable {
   readonly name: string
   /** Not shown. */
   readonly words?: readonly string[]
+  /** It only tells about something, so it comes after the commands that do it. */
+  readonly isAside?: boolean
 }
 
 /**
@@ -40,7 +42,7 @@ function wordsOf(text: string): string[] {
 }
 
 /** Better than any score of single letters. */
-const [AS_NAMED, AS_ALSO_CALLED] = [2000, 1000]
+const [AS_NAMED, AS_ALSO_CALLED, AS_ASIDE] = [2000, 1000, 500]
 
 /**
  * The items that match the query, best first: those whose name has it at the start of a word, then those that are also called so, then
@@ -52,7 +54,8 @@ export function bestMatches<T extends Findable>(items: readonly T[], query: stri
     const score = matchScore(item.name, query)
     const isNamed = wanted !== '' && ` ${item.name.toLowerCase()}`.includes(IS_LATIN.test(wanted[0] ?? '') ? ` ${wanted}` : wanted)
     const isCalled = isAlsoCalled(item.words ?? [], query)
-    return score === undefined && !isCalled ? [] : [{ item, score: (score ?? 0) + (isNamed ? AS_NAMED : isCalled ? AS_ALSO_CALLED : 0) }]
+    const rank = isNamed ? AS_NAMED : isCalled ? AS_ALSO_CALLED : 0
+    return score === undefined && !isCalled ? [] : [{ item, score: (score ?? 0) + (item.isAside === true ? Math.min(rank, AS_ASIDE) : rank) }]
   })
   return scored.toSorted((a, b) => b.score - a.score).map(({ item }) => item)
 }

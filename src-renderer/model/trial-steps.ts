@@ -2,27 +2,9 @@ import type { CommandTrace, NodeAddress, Topology, TopologyNode } from '../../sr
 import { majorityOf } from './sentinel-look.ts'
 import { formatAddress } from './shard-groups.ts'
 import { type Scene, sentinelsIn, serverAt } from './trial-scene.ts'
+import type { Step, TrialFacts } from './trial-step.ts'
 
-/** Everything by which a step can notice that it was done. */
-export interface TrialFacts {
-  readonly topology: Topology
-  /** Commands typed in the page's terminals since the step began. */
-  readonly traces: readonly CommandTrace[]
-}
-
-/** One thing to do, or to wait for. */
-export interface TrialStep {
-  /** What to do, by its name in the messages. */
-  readonly id: TrialStepId
-  /** Where to type the command. */
-  readonly at: NodeAddress | undefined
-  readonly command: string | undefined
-  /** The user has to complete the command before Enter. */
-  readonly isOpenEnded?: boolean
-  /** Servers that have to be started again. */
-  readonly stopped?: readonly NodeAddress[]
-  readonly isDone: (facts: TrialFacts) => boolean
-}
+export type TrialStep = Step<TrialStepId>
 
 export type TrialStepId =
   | 'shrinkBacklog'

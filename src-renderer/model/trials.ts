@@ -1,3 +1,4 @@
+import type { LessonStep } from './lessons/steps.ts'
 import type { Scene } from './trial-scene.ts'
 import {
   expiredSteps,
@@ -10,6 +11,8 @@ import {
   staleSteps,
   type TrialStep,
 } from './trial-steps.ts'
+
+export type AnyStep = TrialStep | LessonStep
 
 /** Things to try with replicas and sentinels. */
 export const TRIALS = ['readOnly', 'lag', 'overflow', 'stale', 'password', 'expired', 'failover', 'quorum'] as const

@@ -34,6 +34,8 @@ export interface Confirmation {
   readonly lead: string
   /** The label of the confirming button. */
   readonly deed: string
+  /** Nothing is lost by it, so the button doesn't warn. */
+  readonly isHarmless?: boolean
   run(): void
 }
 
@@ -87,7 +89,7 @@ export class Layout {
     this.dialog = 'connect'
   }
 
-  /** Asks before something that can't be undone. */
+  /** Asks before something that can't be undone, or that the user may not expect. */
   confirm(confirmation: Confirmation): void {
     this.confirmation = confirmation
     this.dialog = 'confirm'

@@ -10,6 +10,8 @@ export interface PaletteCommand {
   readonly keys?: string
   /** Other words by which it is found. Not shown. */
   readonly words?: readonly string[]
+  /** Found after other commands that match. */
+  readonly isAside?: boolean
   run(): void
 }
 

@@ -1,42 +1,66 @@
-import type { CommandTrace, ConnectionInfo, Topology } from '../../src-main/contract/model.ts'
-import { sceneIn } from '../model/trial-scene.ts'
-import type { TrialStep } from '../model/trial-steps.ts'
-import { stepsOf, type TrialId } from '../model/trials.ts'
+import { SvelteSet } from 'svelte/reactivity'
+import type { CommandTrace, Topology } from '../../src-main/contract/model.ts'
+import { isLesson, type LessonId, LESSONS } from '../model/lessons/lessons.ts'
+import type { AnyStep, TrialId } from '../model/trials.ts'
+import type { HealthCheck } from './health-checks.svelte.ts'
+import { recall, remember } from './remembered.ts'
 
 export interface Trial {
-  readonly id: TrialId
+  readonly id: TrialId | LessonId
   readonly connectionId: string
-  readonly steps: readonly TrialStep[]
+  readonly steps: readonly AnyStep[]
 }
 
-/** The trial that is under way, and how far it is. */
+/** What the page knows of a connection right now. */
+export interface Sight {
+  readonly topology: Topology
+  readonly traces: readonly CommandTrace[]
+  readonly check: HealthCheck | undefined
+  readonly isChanging: boolean
+}
+
+/** The trial or lesson that is under way, and how far it is. */
 export class Trials {
   current = $state.raw<Trial | undefined>(undefined)
   /** How many of its steps are done. */
   doneCount = $state(0)
-  /** Only commands after this trace count for the present step. */
-  #lastTraceId = -1
+  /** What was found by the check that one of its steps asked for. */
+  check = $state.raw<HealthCheck | undefined>(undefined)
+  /** Lessons that were taken to their end, also on earlier visits. */
+  readonly finished = new SvelteSet(LESSONS.filter((id) => recall(`lesson.${id}`, ['done']) !== undefined))
+  /** Only what happens after this counts for the present step. */
+  #since: Sight | undefined
 
-  /** @returns false if no replica follows its primary right now */
-  start(id: TrialId, connection: ConnectionInfo, topology: Topology, traces: readonly CommandTrace[]): boolean {
-    const scene = sceneIn(topology, connection)
-    if (scene === undefined) return false
-    this.current = { id, connectionId: connection.connectionId, steps: stepsOf(id, scene) }
+  start(trial: Trial, sight: Sight): void {
+    this.current = trial
     this.doneCount = 0
-    this.#lastTraceId = traces.at(-1)?.id ?? -1
-    return true
+    this.check = undefined
+    this.#since = sight
   }
 
-  of(connectionId: string): Trial | undefined {
+  of(connectionId: string | undefined): Trial | undefined {
     return this.current?.connectionId === connectionId ? this.current : undefined
   }
 
+  /** The step to do now; undefined when all are done. */
+  get step(): AnyStep | undefined {
+    return this.current?.steps[this.doneCount]
+  }
+
   /** Looks whether the present step was done. */
-  advance(topology: Topology, traces: readonly CommandTrace[]): void {
-    const step = this.current?.steps[this.doneCount]
-    if (step === undefined || !step.isDone({ topology, traces: traces.filter(({ id }) => id > this.#lastTraceId) })) return
+  advance(sight: Sight): void {
+    const { step, current } = this
+    const { topology, check, isChanging } = sight
+    if (current === undefined || step === undefined) return
+    const lastTraceId = this.#since?.traces.at(-1)?.id ?? -1
+    const isChecked = check !== this.#since?.check && check?.result.ok === true
+    if (!step.isDone({ topology, traces: sight.traces.filter(({ id }) => id > lastTraceId), isChecked, isChanging })) return
+    if (step.action?.kind === 'check') this.check = check
     this.doneCount += 1
-    this.#lastTraceId = traces.at(-1)?.id ?? -1
+    this.#since = sight
+    if (this.step !== undefined || !isLesson(current.id)) return
+    this.finished.add(current.id)
+    remember(`lesson.${current.id}`, 'done')
   }
 
   end(): void {

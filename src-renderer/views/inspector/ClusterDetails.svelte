@@ -16,6 +16,7 @@
   import { runDeed, sceneIn } from '../deeds/run-deed.ts'
   import CheckReport from './CheckReport.svelte'
   import FactList, { type Fact } from './FactList.svelte'
+  import LessonOffer from './LessonOffer.svelte'
   import ShellCommand from './ShellCommand.svelte'
   import TrialList from './TrialList.svelte'
 
@@ -35,7 +36,7 @@
   const former = $derived(new Set(topology.shards.flatMap(({ formerPrimaryIds = [] }) => formerPrimaryIds)))
   const sentinelFacts = $derived((topology.sentinelGroups ?? []).map(({ name, quorum, sentinels }, _, groups) => {
     const { mode } = app.messages.sentinels
-    return { name: groups.length === 1 ? mode : `${mode}: ${name}`, value: app.messages.replication.quorum(quorum, sentinels.length) }
+    return { name: groups.length === 1 ? mode : `${mode}: ${name}`, value: app.messages.replication.quorum(quorum, sentinels.length), valueTerm: 'quorum' as const }
   }))
   const follows = $derived(topology.kind === 'sentinel' ? topology.sentinelGroups?.[0]?.name : undefined)
   const facts = $derived<Fact[]>([
@@ -45,7 +46,7 @@
     { name: text.replicas, value: String(topology.nodes.filter((node) => node.role === 'replica').length) },
     ...sentinelFacts,
     ...(connection.username === undefined ? [] : [{ name: app.messages.connect.username, value: connection.username }]),
-    ...(isCluster ? [{ name: text.currentEpoch, value: topology.currentEpoch }] : []),
+    ...(isCluster ? [{ name: text.currentEpoch, value: topology.currentEpoch, term: 'epoch' as const }] : []),
     ...(uncovered === '' || !isCluster ? [] : [{ name: text.uncovered, value: uncovered, mono: true, bad: true }]),
   ])
 
@@ -103,6 +104,7 @@
   {/if}
   {#if !isCluster}<TrialList topology={app.topology ?? topology} {connection} />{/if}
   <ShellCommand command={isCluster ? `slotscope trib check ${formatAddress(connection)}${accessOptions(connection, { asksPassword: true })}` : cliCommand(connection, connection, { routes: false, follows })} />
+  {#if isCluster}<LessonOffer />{/if}
 </div>
 
 <style>

@@ -1,4 +1,7 @@
 <script lang="ts">
+  import Term from '../../components/Term.svelte'
+  import type { TermId } from '../../model/terms.ts'
+
   export interface Fact {
     readonly name: string
     readonly value: string
@@ -6,14 +9,18 @@
     readonly bad?: boolean
     /** Explains the name when the mouse is over it. */
     readonly title?: string
+    /** The term that explains the name. */
+    readonly term?: TermId
+    /** The term that explains the value. */
+    readonly valueTerm?: TermId
   }
   const { facts }: { facts: readonly Fact[] } = $props()
 </script>
 
 <dl>
   {#each facts as fact (fact.name)}
-    <dt title={fact.title}>{fact.name}</dt>
-    <dd class:mono={fact.mono} class:bad={fact.bad}>{fact.value}</dd>
+    <dt title={fact.title}>{#if fact.term === undefined}{fact.name}{:else}<Term term={fact.term} text={fact.name} />{/if}</dt>
+    <dd class:mono={fact.mono} class:bad={fact.bad}>{#if fact.valueTerm === undefined}{fact.value}{:else}<Term term={fact.valueTerm} text={fact.value} />{/if}</dd>
   {/each}
 </dl>
 

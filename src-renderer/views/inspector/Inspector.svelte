@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../../components/Icon.svelte'
   import EmptyState from '../../components/EmptyState.svelte'
+  import { trialWords } from '../../i18n/trial-words.ts'
   import { shardOf } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ClusterDetails from './ClusterDetails.svelte'
@@ -19,12 +20,7 @@
   const trace = $derived(selected.kind === 'trace' ? app.traces.of(connection?.connectionId).traces.find((each) => each.id === selected.traceId) : undefined)
   const trial = $derived(connection === undefined ? undefined : app.trials.of(connection.connectionId))
   const shownTrial = $derived(selected.kind === 'trial' ? trial : undefined)
-  const title = $derived(shownTrial ? app.messages.trials.names[shownTrial.id].title : node ? text.node : shard ? text.shard(shard.letter) : trace ? text.trace : topology === undefined || topology.kind === 'cluster' ? text.cluster : app.messages.connect.kind[topology.kind])
-
-  // A step may be done while something else is selected.
-  $effect(() => {
-    if (trial !== undefined && app.topology !== undefined) app.trials.advance(app.topology, app.traces.of(trial.connectionId).traces)
-  })
+  const title = $derived(shownTrial ? trialWords(shownTrial.id, app.messages).title : node ? text.node : shard ? text.shard(shard.letter) : trace ? text.trace : topology === undefined || topology.kind === 'cluster' ? text.cluster : app.messages.connect.kind[topology.kind])
 </script>
 
 <aside aria-label={text.label} data-testid="inspector">
@@ -36,6 +32,9 @@
       <button type="button" class="icon-button" aria-label={text.back} title={text.back} onclick={() => app.selection.clear()}><Icon name="close" size={14} /></button>
     {/if}
   </header>
+  {#if trial !== undefined && shownTrial === undefined}
+    <button type="button" class="back truncate" data-testid="trial-back" onclick={() => app.selection.trial()}>{app.messages.lessons.back(trialWords(trial.id, app.messages).title)}</button>
+  {/if}
   <div class="scroll">
     {#if connection === undefined || topology === undefined}
       <EmptyState icon="sidebar" title={text.label} hint={text.empty} />
@@ -44,7 +43,7 @@
     {:else if shard}
       <ShardDetails {shard} {topology} />
     {:else if shownTrial}
-      <TrialDetails trial={shownTrial} {connection} />
+      {#key shownTrial}<TrialDetails trial={shownTrial} {connection} />{/key}
     {:else if trace}
       <TraceDetails {trace} {topology} />
     {:else}
@@ -76,6 +75,18 @@
 
   h2 {
     font-size: var(--text-body);
+  }
+
+  .back {
+    flex: none;
+    padding: var(--space-2) var(--space-4);
+    border: 0;
+    outline-offset: -2px;
+    background: var(--accent-soft);
+    color: var(--accent-strong);
+    font-weight: 600;
+    text-align: left;
+    cursor: pointer;
   }
 
   .scroll {

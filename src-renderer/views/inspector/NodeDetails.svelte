@@ -5,6 +5,7 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
+  import Term from '../../components/Term.svelte'
   import { troubleText } from '../../i18n/trouble-words.ts'
   import { serverLook } from '../../model/node-health.ts'
   import { formatBytes, formatCount } from '../../model/quantities.ts'
@@ -32,6 +33,7 @@
   const RANGES_SHOWN = 12
   const isCluster = $derived(topology.kind === 'cluster')
   const former = $derived(isFormerPrimary(shard, node.nodeId))
+  const health = $derived([...(node.health === 'ok' && node.reason !== undefined ? [] : [words.health[node.health]]), ...(node.reason === undefined ? [] : [troubleText(node, app.messages)])].join(app.messages.app.colon))
 
   const facts = $derived<Fact[]>([
     { name: text.role, value: former ? words.replacedBy(nameOf(shard?.primaryId)) : words.role[node.role] },
@@ -39,12 +41,12 @@
     ...(isCluster ? [{ name: text.busPort, value: String(node.busPort), mono: true }] : []),
     ...(node.ip === undefined ? [] : [{ name: text.ip, value: node.ip, mono: true }]),
     ...(node.hostname === '' || node.hostname === node.host ? [] : [{ name: text.hostname, value: node.hostname, mono: true }]),
-    ...(isCluster ? [{ name: text.link, value: text.linkState[node.linkState], bad: node.linkState === 'disconnected' }, { name: text.configEpoch, value: node.configEpoch }] : []),
+    ...(isCluster ? [{ name: text.link, value: text.linkState[node.linkState], bad: node.linkState === 'disconnected' }, { name: text.configEpoch, value: node.configEpoch, term: 'epoch' as const }] : []),
     { name: text.keys, value: node.keyCount === undefined ? unknown : formatCount(node.keyCount) },
     ...(node.role === 'replica' && node.replication === undefined ? [{ name: text.lag, value: lag() }] : []),
     ...replicationFacts(node, app.messages),
     { name: text.server, value: node.version === undefined ? unknown : `${node.server ?? ''} ${node.version}`.trim() },
-    ...(node.role === 'primary' && shard && !former && isCluster ? [{ name: text.slots, value: formatCount(shard.slotCount) }, { name: text.ranges, value: ranges(), mono: true }] : []),
+    ...(node.role === 'primary' && shard && !former && isCluster ? [{ name: text.slots, value: formatCount(shard.slotCount), term: 'slot' as const }, { name: text.ranges, value: ranges(), mono: true }] : []),
     ...(node.migrating.length > 0 ? [{ name: text.migrating, value: node.migrating.map((each) => `${each.slot} → ${nameOf(each.toNodeId)}`).join(', '), mono: true }] : []),
     ...(node.importing.length > 0 ? [{ name: text.importing, value: node.importing.map((each) => `${each.slot} ← ${nameOf(each.fromNodeId)}`).join(', '), mono: true }] : []),
   ])
@@ -70,7 +72,7 @@
     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={node.role !== 'primary' || former} />
     <strong class="mono">{formatAddress(node)}</strong>
   </header>
-  <p class="health {look.tone}"><HealthMark {...look} />{[...(node.health === 'ok' && node.reason !== undefined ? [] : [words.health[node.health]]), ...(node.reason === undefined ? [] : [troubleText(node, app.messages)])].join(app.messages.app.colon)}</p>
+  <p class="health {look.tone}"><HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term term={node.health} text={health} />{:else}{health}{/if}</p>
   <DeedButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
   <FactList {facts} />
   {#if isCluster}

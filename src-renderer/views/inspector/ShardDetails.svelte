@@ -25,7 +25,7 @@
   {#if isCluster}
     <FactList
       facts={[
-        { name: text.slots, value: formatCount(shard.slotCount) },
+        { name: text.slots, value: formatCount(shard.slotCount), term: 'slot' },
         { name: text.ranges, value: ranges.hiddenCount > 0 ? `${ranges.text} ${text.more(ranges.hiddenCount)}` : ranges.text || app.messages.topology.noSlots, mono: true },
       ]}
     />

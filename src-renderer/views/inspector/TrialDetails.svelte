@@ -1,43 +1,39 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
-  import CopyButton from '../../components/CopyButton.svelte'
-  import Icon from '../../components/Icon.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
-  import { shellWord } from '../../model/shell-command.ts'
+  import WithTerms from '../../components/WithTerms.svelte'
+  import { stepWords, trialWords } from '../../i18n/trial-words.ts'
+  import { isLesson, lessonAfter, needsSandbox } from '../../model/lessons/lessons.ts'
   import { sceneIn } from '../../model/trial-scene.ts'
-  import type { TrialStep } from '../../model/trial-steps.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import { startTrial } from '../../state/trial-start.ts'
   import type { Trial } from '../../state/trials.svelte.ts'
-  import ShellCommand from './ShellCommand.svelte'
+  import CheckReport from './CheckReport.svelte'
+  import StepMark from './StepMark.svelte'
+  import TrialTask from './TrialTask.svelte'
 
-  /** The steps of a trial. The page ticks them off by itself. */
+  /** The steps of a trial or a lesson. The page ticks them off by itself. */
   const { trial, connection }: { trial: Trial; connection: ConnectionInfo } = $props()
   const app = getApp()
   const text = $derived(app.messages.trials)
+  const lessons = $derived(app.messages.lessons)
   const doneCount = $derived(app.trials.doneCount)
-  const sandbox = $derived(app.sandboxes.ofConnection(connection.connectionId))
+  const check = $derived(app.trials.check)
+  const words = $derived(trial.steps.map((step) => stepWords(step, app.messages)))
+  const end = $derived(trialWords(trial.id, app.messages).end)
   const isOver = $derived(doneCount === trial.steps.length)
+  const lesson = $derived(isLesson(trial.id) ? trial.id : undefined)
+  const next = $derived(lesson && lessonAfter(lesson))
+  const leaveHint = $derived(lesson === undefined ? text.leaveHint : needsSandbox(lesson) ? lessons.leaveHint : undefined)
+  const canStart = $derived(lesson !== undefined || (app.topology !== undefined && sceneIn(app.topology, connection) !== undefined))
+  let list: HTMLElement
+  let footer: HTMLElement
 
-  /** How long to wait for an effect before the same command can be typed again. */
-  const PATIENCE_MS = 4000
-  /** The step whose command has just been typed. */
-  let typedIndex = $state<number | undefined>(undefined)
-
-  function type({ at, command, isOpenEnded = false }: TrialStep) {
-    if (at === undefined || command === undefined) return
-    app.typeAt(connection, at, isOpenEnded ? command : `${command}\r`)
-    const index = doneCount
-    typedIndex = index
-    setTimeout(() => {
-      if (typedIndex === index) typedIndex = undefined
-    }, PATIENCE_MS)
-  }
-
-  const canStart = $derived(app.topology !== undefined && sceneIn(app.topology, connection) !== undefined)
-
-  function again() {
-    if (app.topology !== undefined) app.trials.start(trial.id, connection, app.topology, app.traces.of(connection.connectionId).traces)
-  }
+  // The present step stays in sight. It also takes the focus if that was lost with the button of the step before.
+  $effect(() => {
+    const present = list.children[doneCount] ?? footer
+    present.scrollIntoView({ block: 'nearest' })
+    if (document.activeElement === document.body) present.querySelector<HTMLElement>('.button')?.focus()
+  })
 
   function leave() {
     app.trials.end()
@@ -45,50 +41,46 @@
   }
 </script>
 
-<div class="stack" data-testid="trial" data-done={doneCount} data-over={isOver}>
-  <ol>
+<div class="stack" data-testid="trial" data-trial={trial.id} data-done={doneCount} data-over={isOver}>
+  <p class="visually-hidden" role="status">{words[doneCount - 1]?.why} {words[doneCount]?.task ?? end}</p>
+  <ol bind:this={list}>
     {#each trial.steps as step, index (index)}
+      {@const { task, why } = words[index]!}
       {@const isNow = index === doneCount}
-      <li class:done={index < doneCount} class:now={isNow} data-testid="trial-step">
-        <span class="mark">
-          {#if index < doneCount}<Icon name="done" size={12} />{:else}{index + 1}{/if}
-        </span>
+      {@const isLatest = index === doneCount - 1}
+      <li class:now={isNow} class:latest={isLatest} aria-current={isNow ? 'step' : undefined} data-testid="trial-step" data-step={step.id}>
+        <StepMark number={index + 1} isDone={index < doneCount} {isNow} />
         <div>
-          <p>{text.steps[step.id]}</p>
-          {#if isNow && step.command !== undefined && step.at !== undefined}
-            <div class="command"><code>{step.command}</code><CopyButton text={() => step.command ?? ''} label={app.messages.app.copy} /></div>
-            <div class="deeds">
-              <button type="button" class="button primary" data-testid="trial-type" disabled={typedIndex === index} onclick={() => type(step)}>
-                <Icon name="terminal" size={14} />{step.isOpenEnded === true ? text.typeOpen : text.type}
-              </button>
-              <small role="status">{typedIndex === index ? text.waiting : text.at(formatAddress(step.at))}</small>
-            </div>
-          {:else if isNow}
-            {#if sandbox !== undefined}{#each step.stopped ?? [] as { port } (port)}<ShellCommand
-                  command="slotscope sandbox fault {shellWord(sandbox.name)} restart {port}"
-                />{/each}{/if}
-            <small role="status">{text.waiting}</small>
+          <p>{task}</p>
+          {#if isNow}<TrialTask {step} sandbox={app.sandboxes.ofConnection(connection.connectionId)} />{/if}
+          {#if index < doneCount && why !== undefined}<p class="why" data-testid="trial-why"><WithTerms text={why} /></p>{/if}
+          {#if isLatest && step.action?.kind === 'check' && check?.result.ok}
+            <CheckReport report={check.result.value} atMs={check.atMs} outdated={false} viewOf={app.topology?.viewOf ?? ''} />
           {/if}
         </div>
       </li>
     {/each}
   </ol>
-  {#if isOver}<p class="end" role="status" data-testid="trial-end">{text.names[trial.id].end}</p>{/if}
-  <div class="deeds">
-    {#if trial.id === 'failover' || trial.id === 'quorum'}<button type="button" class="button" onclick={() => app.layout.chooseTopologyMode('views')}>
-        {text.toSentinels}
-      </button>{/if}
-    {#if isOver}<button type="button" class="button" disabled={!canStart} title={canStart ? undefined : text.noScene} onclick={again}>
-        {text.again}
-      </button>{/if}
-    <button type="button" class="button quiet" title={isOver ? undefined : text.leaveHint} onclick={leave}>{text.leave}</button>
+  {#if isOver}<p class="end" data-testid="trial-end"><WithTerms text={end} /></p>{/if}
+  <div class="deeds" bind:this={footer}>
+    {#if isOver && next !== undefined}
+      <button type="button" class="button primary next" data-testid="lesson-next" disabled={app.sandboxes.starting} onclick={() => void startTrial(next, app)}>{lessons.next(lessons.names[next].title)}</button>
+    {/if}
+    {#if trial.id === 'failover' || trial.id === 'quorum'}
+      <button type="button" class="button" onclick={() => app.layout.chooseTopologyMode('views')}>{text.toSentinels}</button>
+    {/if}
+    {#if isOver || (lesson !== undefined && doneCount > 0)}
+      <button type="button" class="button" disabled={!canStart} title={canStart ? undefined : text.noScene} onclick={() => void startTrial(trial.id, app)}>{text.again}</button>
+    {/if}
+    <button type="button" class="button quiet" data-testid="trial-leave" title={isOver ? undefined : leaveHint} onclick={leave}>{text.leave}</button>
   </div>
-  {#if !isOver && doneCount > 0}<small>{text.leaveHint}</small>{/if}
+  {#if !isOver && doneCount > 0 && leaveHint !== undefined}<small>{leaveHint}</small>{/if}
 </div>
 
 <style>
   .stack,
   ol {
+    position: relative;
     display: grid;
     gap: var(--space-3);
   }
@@ -113,43 +105,19 @@
     font-weight: 600;
   }
 
-  .mark {
-    display: grid;
-    place-items: center;
-    width: 20px;
-    height: 20px;
-    border: 1px solid var(--line-strong);
-    border-radius: 50%;
-    font-size: var(--text-small);
+  .why {
+    padding-left: var(--space-2);
+    border-left: 2px solid var(--ok);
+    text-wrap: pretty;
   }
 
-  .done .mark {
-    border-color: var(--ok);
-    background: var(--ok-soft);
-    color: var(--ok);
+  .latest .why {
+    color: var(--ink);
   }
 
-  .now .mark {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--accent-ink);
-  }
-
-  .command {
-    display: flex;
-    gap: var(--space-1);
-    align-items: center;
-    justify-content: space-between;
-    padding: 2px 2px 2px 8px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--surface-sunken);
-  }
-
-  code {
-    min-width: 0;
-    padding: 4px 0;
-    overflow-wrap: anywhere;
+  li,
+  .deeds {
+    scroll-margin: var(--space-3);
   }
 
   .deeds {
@@ -157,6 +125,10 @@
     flex-wrap: wrap;
     gap: var(--space-2);
     align-items: center;
+  }
+
+  .next {
+    width: 100%;
   }
 
   small {

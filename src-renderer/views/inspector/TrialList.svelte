@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { ConnectionInfo, Topology } from '../../../src-main/contract/model.ts'
   import Icon from '../../components/Icon.svelte'
+  import { trialWords } from '../../i18n/trial-words.ts'
   import { sceneIn } from '../../model/trial-scene.ts'
-  import { trialsFor, type TrialId } from '../../model/trials.ts'
+  import { trialsFor } from '../../model/trials.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import { openTrial } from '../../state/trial-start.ts'
 
   /** What can be tried with the replicas and sentinels of this connection. */
   const { topology, connection }: { topology: Topology; connection: ConnectionInfo } = $props()
@@ -12,11 +14,6 @@
   const isAllowed = $derived(!connection.readOnly && connection.environment !== 'production')
   const current = $derived(app.trials.of(connection.connectionId))
   const offered = $derived(trialsFor(sceneIn(topology, connection)))
-
-  function choose(id: TrialId) {
-    if (current?.id !== id && !app.trials.start(id, connection, topology, app.traces.of(connection.connectionId).traces)) return
-    app.selection.trial()
-  }
 </script>
 
 {#if offered.length > 0 || current !== undefined}
@@ -25,10 +22,10 @@
     <p>{isAllowed ? text.lead : text.notHere}</p>
     {#if isAllowed}
       <ul>
-        {#each current !== undefined && !offered.includes(current.id) ? [current.id, ...offered] : offered as id (id)}
+        {#each current !== undefined && !offered.some((id) => id === current.id) ? [current.id, ...offered] : offered as id (id)}
           <li>
-            <button type="button" data-testid="trial-{id}" onclick={() => choose(id)}>
-              <Icon name="play" size={12} /><span>{text.names[id].title}</span>
+            <button type="button" data-testid="trial-{id}" onclick={() => void openTrial(id, app)}>
+              <Icon name="play" size={12} /><span>{trialWords(id, app.messages).title}</span>
               {#if current?.id === id}<small>{text.progress(app.trials.doneCount, current.steps.length)}</small>{/if}
             </button>
           </li>

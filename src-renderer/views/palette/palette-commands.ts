@@ -6,11 +6,12 @@ import { DEED_ICONS } from '../deeds/deed-icons.ts'
 import { runDeed, sceneIn } from '../deeds/run-deed.ts'
 import { terminalCommands } from '../terminal/terminal-commands.ts'
 import type { PaletteCommand } from '../../state/palette-command.ts'
+import { lessonCommands, stepCommands } from './lesson-commands.ts'
 import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
 
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
-  return [...clusterCommands(app), ...placeCommands(app), ...deedCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...appearanceCommands(app)]
+  return [...stepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...deedCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...lessonCommands(app), ...appearanceCommands(app)]
 }
 
 function clusterCommands(app: App): PaletteCommand[] {

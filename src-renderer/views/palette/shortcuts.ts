@@ -39,7 +39,8 @@ export function runShortcut(event: KeyboardEvent, app: App): void {
 
 /** Whether Escape closes or ends something else than the selection. */
 function isNeeded(event: KeyboardEvent, { layout, menu, carrying }: App): boolean {
-  return layout.dialog !== undefined || menu.current !== undefined || carrying.load !== undefined || isInTerminal(event) || isInField(event)
+  const isTermOpen = document.querySelector('[popover=auto]:popover-open') !== null
+  return isTermOpen || layout.dialog !== undefined || menu.current !== undefined || carrying.load !== undefined || isInTerminal(event) || isInField(event)
 }
 
 function deedFor(event: KeyboardEvent, app: App): (() => void) | undefined {

@@ -8,7 +8,7 @@
   const app = getApp()
   const text = $derived(app.messages.start)
   type Mode = NonNullable<CallArgument<'sandbox.up'>['mode']>
-  const MODES = ['cluster', 'replication', 'sentinel'] as const satisfies readonly Mode[]
+  const MODES = ['cluster', 'replication', 'sentinel', 'empty'] as const satisfies readonly Mode[]
   const SENTINELS = 3
   const NAME = /^[A-Za-z0-9][A-Za-z0-9 _-]{0,39}$/
 
@@ -24,8 +24,9 @@
   let engine = $state<'embedded' | 'redis-server' | 'valkey-server'>(wanted.engine ?? 'embedded')
   let tried = $state(false)
   const failure = $derived(tried && !app.sandboxes.starting ? app.sandboxes.failure : undefined)
-  const replicas = $derived(replicasTyped ?? (mode === 'cluster' ? 1 : 2))
-  const total = $derived((mode === 'cluster' ? masters || 0 : 1) * (1 + (replicas || 0)) + (mode === 'sentinel' ? SENTINELS : 0))
+  const hasShards = $derived(mode === 'cluster' || mode === 'empty')
+  const replicas = $derived(replicasTyped ?? (hasShards ? 1 : 2))
+  const total = $derived((hasShards ? masters || 0 : 1) * (1 + (replicas || 0)) + (mode === 'sentinel' ? SENTINELS : 0))
   const engines = $derived(app.info?.engines ?? (['embedded'] as const))
   const nameInvalid = $derived(name !== '' && !NAME.test(name))
 
@@ -33,7 +34,7 @@
     event.preventDefault()
     if (nameInvalid) return
     tried = true
-    const shape = mode === 'cluster' ? { masters } : mode === 'replication' ? { chain } : {}
+    const shape = hasShards ? { masters } : mode === 'replication' ? { chain } : {}
     void start({ mode, ...shape, replicas, engine, ...(name === '' ? {} : { name }), ...(port === undefined || port === null ? {} : { port }) })
   }
 
@@ -70,12 +71,12 @@
       {/each}
     </fieldset>
     <div class="row">
-      {#if mode === 'cluster'}
+      {#if hasShards}
         <label class="field"><span>{text.masters}</span><input class="input" type="number" min="3" max="100" required bind:value={masters} /></label>
       {/if}
       <label class="field">
-        <span>{mode === 'cluster' ? text.replicasEach : text.replicas}</span>
-        <input class="input" type="number" name="replicas" min={mode === 'cluster' ? 0 : 1} max="5" required bind:value={() => replicas, (typed) => (replicasTyped = typed)} />
+        <span>{hasShards ? text.replicasEach : text.replicas}</span>
+        <input class="input" type="number" name="replicas" min={hasShards ? 0 : 1} max="5" required bind:value={() => replicas, (typed) => (replicasTyped = typed)} />
       </label>
       <label class="field"><span>{text.port}</span><input class="input" type="number" min="1024" max="55535" placeholder={text.portPlaceholder} aria-invalid={failure?.about === 'port'} bind:value={port} /></label>
     </div>
@@ -124,7 +125,7 @@
   }
 
   .modes {
-    grid-template-columns: 1fr;
+    grid-template-columns: 1fr 1fr;
   }
 
   legend {

@@ -3,6 +3,7 @@
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { moveRange } from '../../model/deed-plans.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { cliCommand } from '../../model/shell-command.ts'
@@ -59,7 +60,7 @@
 <div class="stack" data-testid="slot-panel">
   {#if range === undefined}
     <header><h3>{text.owners}</h3></header>
-    <p>{text.nothingChosenHint}</p>
+    <p><WithTerms text={text.nothingChosenHint} /></p>
   {:else if slot !== undefined}
     <header>
       <h3 data-testid="slot-chosen">{text.slot(slot)}</h3>

@@ -2,6 +2,7 @@
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import { getApp } from '../../state/app.svelte.ts'
+  import LessonList from '../inspector/LessonList.svelte'
   import RingPicture from './RingPicture.svelte'
   import StartProgress from './StartProgress.svelte'
 
@@ -36,11 +37,8 @@
       {/if}
       <section>
         <h3 class="eyebrow">{text.thenHeading}</h3>
-        <ol>
-          <li><code>SET key:test:2 hello</code><span>{text.steps.set}</span></li>
-          <li><code>MOVED 9252 …</code><span>{text.steps.trace}</span></li>
-          <li><code>{'{order}:17'}</code><span>{text.steps.lookup}</span></li>
-        </ol>
+        <p>{app.messages.lessons.startLead}</p>
+        <LessonList isWide />
       </section>
     </div>
   </div>
@@ -110,21 +108,8 @@
     border-top: 1px solid var(--line);
   }
 
-  ol {
-    display: grid;
-    gap: 10px;
-    margin-top: 10px;
-  }
-
-  li {
-    display: grid;
-    grid-template-columns: 168px 1fr;
-    gap: var(--space-3);
-    align-items: baseline;
+  section p {
+    margin: var(--space-1) 0 var(--space-2);
     color: var(--ink-soft);
-  }
-
-  code {
-    color: var(--accent-strong);
   }
 </style>

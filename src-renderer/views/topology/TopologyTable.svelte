@@ -3,6 +3,7 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import { opensMenu } from '../../components/opens-menu.ts'
   import ShardBadge from '../../components/ShardBadge.svelte'
+  import Term from '../../components/Term.svelte'
   import { linkText } from '../../i18n/link-words.ts'
   import { troubleText } from '../../i18n/trouble-words.ts'
   import { nodeFits } from '../../model/node-filter.ts'
@@ -62,11 +63,11 @@
         <th>{text.columns.role}</th>
         {#if !isCluster}<th>{app.messages.inspector.replicaOf}</th>{/if}
         <th>{text.columns.health}</th>
-        {#if isCluster}<th>{text.columns.slots}</th><th class="number">{text.columns.share}</th>{/if}
+        {#if isCluster}<th><Term term="slot" text={text.columns.slots} /></th><th class="number">{text.columns.share}</th>{/if}
         <th class="number">{text.columns.keys}</th>
         {#if !isCluster}<th class="number" title={app.messages.replication.offsetHint}>{app.messages.replication.details.offset}</th>{/if}
         <th>{text.columns.lag}</th>
-        {#if isCluster}<th class="number">{text.columns.epoch}</th>{/if}
+        {#if isCluster}<th class="number"><Term term="epoch" text={text.columns.epoch} /></th>{/if}
         <th>{text.columns.version}</th>
         <th><span class="visually-hidden">{app.messages.deeds.button}</span></th>
       </tr>
@@ -81,7 +82,7 @@
           <td>{node.role === 'primary' && !leads ? text.replaced : text.role[node.role]}</td>
           {#if !isCluster}<td class="mono">{sourceOf(node)}</td>{/if}
           <td>
-            <span class="health" data-testid="node-health-{node.port}" data-health={node.health} title={troubleText(node, app.messages)}><HealthMark {...serverLook(node)} />{text.health[node.health]}</span>
+            <span class="health" data-testid="node-health-{node.port}" data-health={node.health} title={troubleText(node, app.messages)}><HealthMark {...serverLook(node)} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term term={node.health} text={text.health[node.health]} />{:else}{text.health[node.health]}{/if}</span>
           </td>
           {#if isCluster}<td class="mono ranges">{ranges === undefined ? '' : ranges.text || text.noSlots}{ranges !== undefined && ranges.hiddenCount > 0 ? ` ${app.messages.inspector.more(ranges.hiddenCount)}` : ''}</td>
           <td class="number">{leads && shard ? formatShare(shard.slotCount) : ''}</td>{/if}

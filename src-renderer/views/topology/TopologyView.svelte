@@ -2,6 +2,7 @@
   import EmptyState from '../../components/EmptyState.svelte'
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { inSequence } from '../../i18n/in-sequence.ts'
   import { DENSE_FROM_NODES } from '../../model/dense-layout.ts'
   import { formatClock, formatCount } from '../../model/quantities.ts'
@@ -53,8 +54,8 @@
         {#if moving > 0}<span class="fact moving">{text.moving(moving)}</span>{/if}
         {#if broken}<!-- What was true once is not told as if it were. -->
         {:else if topology.kind === 'cluster'}
-          <span class="fact">{text.slotsServed(formatCount(topology.slotsServed), formatCount(SLOT_COUNT))}</span>
-          <span class="fact">{text.epoch(topology.currentEpoch)}</span>
+          <span class="fact"><WithTerms text={text.slotsServed(formatCount(topology.slotsServed), formatCount(SLOT_COUNT))} /></span>
+          <span class="fact"><WithTerms text={text.epoch(topology.currentEpoch)} /></span>
         {:else}
           <span class="fact" data-testid="server-kind">{app.messages.connect.kind[topology.kind]}</span>
         {/if}

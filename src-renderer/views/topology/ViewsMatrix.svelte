@@ -3,6 +3,7 @@
   import EmptyState from '../../components/EmptyState.svelte'
   import HealthMark from '../../components/HealthMark.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { formatDuration } from '../../model/quantities.ts'
   import { formatAddress, isFormerPrimary, shardsByNode } from '../../model/shard-groups.ts'
   import { SINGLE_COLUMNS_TO, viewMatrix } from '../../model/view-matrix.ts'
@@ -99,6 +100,7 @@
     {/if}
     <Disputes {matrix} {nameOf} />
     <ul class="notes">
+      <li><WithTerms text={app.messages.topology.howNodesAgree} /></li>
       {#if picture.silent.length > 0}<li>{text.silent(picture.silent.length)}</li>{/if}
       {#if picture.hiddenGroupCount > 0}<li>{text.hidden(picture.hiddenGroupCount)}</li>{/if}
       {#if picture.subjects.length < picture.nodeCount}<li>{text.agreedHidden(picture.nodeCount - picture.subjects.length)}</li>{/if}

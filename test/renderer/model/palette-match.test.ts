@@ -37,3 +37,10 @@ describe('palette matching', () => {
     for (const [deed, queries] of WANTED) for (const query of queries) expect(bestMatches(commands, query).slice(0, 4).map(({ id }) => id), query).toContain(deed)
   })
 })
+
+describe('an aside', () => {
+  it('comes after the command that does what it tells about, and before chance matches', () => {
+    const items = [{ name: 'Go to a row' }, { name: 'Lesson: Grow the cluster', isAside: true }, { name: 'Add a shard', words: ['grow'] }]
+    expect(bestMatches(items, 'grow')).toEqual(items.toReversed())
+  })
+})

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SentinelGroup, Topology } from '../../../../src-main/contract/model.ts'
   import HealthMark from '../../../components/HealthMark.svelte'
+  import Term from '../../../components/Term.svelte'
   import { troubleText } from '../../../i18n/trouble-words.ts'
   import { opinionLook } from '../../../model/sentinel-look.ts'
   import { formatAddress } from '../../../model/shard-groups.ts'
@@ -31,7 +32,7 @@
         <th>{text.columns.primary}</th>
         <th>{text.columns.opinion}</th>
         <th>{text.columns.others}</th>
-        <th class="number" title={text.epochHint}>{text.columns.epoch}</th>
+        <th class="number" title={text.epochHint}><Term term="epoch" text={text.columns.epoch} /></th>
       </tr>
     </thead>
     <tbody>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { SentinelGroup, Topology } from '../../../../src-main/contract/model.ts'
+  import WithTerms from '../../../components/WithTerms.svelte'
   import { latestFailover } from '../../../model/failover-story.ts'
   import { formatSeconds } from '../../../model/quantities.ts'
   import { majorityOf } from '../../../model/sentinel-look.ts'
@@ -41,7 +42,7 @@
     {@const trouble = troubleOf(group)}
     <section>
       <h3>{text.group(group.name, primaryOf(group))}</h3>
-      <p>{text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))}</p>
+      <p><WithTerms text={text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))} /></p>
       {#if trouble !== undefined}<p class="trouble" role="status" data-testid="no-quorum">{trouble}</p>{/if}
       <SentinelTable {group} {topology} />
       <FailoverSteps story={latestFailover(entries, group.name)} />

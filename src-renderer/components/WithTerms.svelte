@@ -1,0 +1,9 @@
+<script lang="ts">
+  import { partsOf } from '../model/terms.ts'
+  import Term from './Term.svelte'
+
+  /** One of the page's own texts, in which terms explain themselves. Not for what users or servers wrote. */
+  const { text }: { text: string } = $props()
+</script>
+
+<span>{#each partsOf(text) as part, index (index)}{#if part.term === undefined}{part.text}{:else}<Term term={part.term} text={part.text} />{/if}{/each}</span>

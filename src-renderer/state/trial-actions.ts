@@ -1,0 +1,59 @@
+import { isLesson, mayWrite, needsSandbox } from '../model/lessons/lessons.ts'
+import type { StepAction } from '../model/trial-step.ts'
+import type { App } from './app.svelte.ts'
+import type { Sight } from './trials.svelte.ts'
+
+/* Connects the trial that is under way with the rest of the window. */
+
+export function sightOf(connectionId: string, { topologies, traces, checks, changes }: App): Sight | undefined {
+  const topology = topologies.of(connectionId)
+  return topology && { topology, traces: traces.of(connectionId).traces, check: checks.of(connectionId), isChanging: changes.runningAt(connectionId) !== undefined }
+}
+
+/** For an effect of the whole window, because a step may be done while the trial is out of sight. */
+export function noticeStep(app: App): void {
+  const sight = app.trials.current && sightOf(app.trials.current.connectionId, app)
+  if (sight !== undefined) app.trials.advance(sight)
+}
+
+export function showTrial({ layout, selection }: App): void {
+  // A narrow window has the inspector only beside the topology.
+  if (layout.narrow) layout.view = 'topology'
+  else layout.showInspector(true)
+  selection.trial()
+}
+
+/** The connection may have been made read-only since the lesson began. */
+export function isBarred({ connections: { selected: connection }, trials, sandboxes }: App): boolean {
+  const trial = trials.of(connection?.connectionId)
+  if (connection === undefined || trial === undefined) return true
+  return isLesson(trial.id) && needsSandbox(trial.id) && !mayWrite({ connection, sandbox: sandboxes.ofConnection(connection.connectionId) })
+}
+
+/** Does the present step for the user. It only counts as done once its effect is seen. */
+export async function doStep(app: App): Promise<void> {
+  const { trials: { step }, connections: { selected } } = app
+  if (step === undefined || selected === undefined || isBarred(app)) return
+  const { action, at, command, isOpenEnded = false } = step
+  if (action !== undefined) return act(action, selected.connectionId, app)
+  if (at !== undefined && command !== undefined) app.typeAt(selected, { host: at.host, port: at.port }, isOpenEnded ? command : `${command}\r`)
+}
+
+async function act(action: StepAction, connectionId: string, app: App): Promise<void> {
+  const sandbox = app.sandboxes.ofConnection(connectionId)
+  if (sandbox === undefined || app.topology === undefined) return
+  switch (action.kind) {
+    case 'plan':
+      return app.proposeChange(action.wanted)
+    case 'grow':
+      return app.growSandbox(sandbox.sandboxId)
+    case 'kill':
+    case 'restart':
+      return app.actOnSandboxNode(sandbox.sandboxId, action.port, action.kind)
+    case 'check': {
+      await app.checks.run(connectionId, app.topology)
+      const result = app.checks.of(connectionId)?.result
+      if (result?.ok === false) app.notices.fail(result)
+    }
+  }
+}

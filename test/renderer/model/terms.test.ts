@@ -1,0 +1,18 @@
+import { describe, expect, it } from 'vitest'
+import { en } from '../../../src-renderer/i18n/en.ts'
+import { zhCN } from '../../../src-renderer/i18n/zh-CN.ts'
+import { partsOf } from '../../../src-renderer/model/terms.ts'
+
+describe('terms in a text', () => {
+  it('are marked once each, and the text stays whole', () => {
+    expect(partsOf('PFAIL, then FAIL; FAIL stays')).toEqual([{ text: 'PFAIL', term: 'pfail' }, { text: ', then ' }, { text: 'FAIL', term: 'fail' }, { text: '; FAIL stays' }])
+  })
+
+  it('are not found inside other words', () => {
+    expect(partsOf('Slotscope: CROSSSLOT and FAILOVER may fail')).toEqual([{ text: 'Slotscope: CROSSSLOT and FAILOVER may fail' }])
+  })
+
+  it.each([['English', en], ['Chinese', zhCN]])('are found by their names in %s', (_, { terms }) => {
+    expect(Object.values(terms).map(({ name }) => partsOf(name).find(({ term }) => term !== undefined)?.term)).toEqual(['slot', 'epoch', 'pfail', 'fail', 'quorum', 'limits'])
+  })
+})
