@@ -11,6 +11,7 @@ export const lessonsEn = {
     stepCommand: (task: string) => `Next step: ${task}`,
     next: (title: string) => `Next: ${title}`,
     back: (title: string) => `Back to “${title}”`,
+    emptyNodes: (count: number, ports: string) => `The ${count} nodes on ports ${ports} are not a cluster yet. The picture shows the first one and those it has met.`,
     done: 'Done',
     startSandbox: 'Start a new sandbox for it',
     barred: 'This step needs a writable connection.',

@@ -12,6 +12,7 @@ export const lessonsZh: Wording<typeof lessonsEn> = {
     stepCommand: (task) => `下一步：${task}`,
     next: (title) => `下一课：${title}`,
     back: (title) => `回到“${title}”`,
+    emptyNodes: (count, ports) => `端口 ${ports} 上的 ${count} 个节点还没有组成集群。图中只显示第一个节点和它已认识的节点。`,
     done: '已完成',
     startSandbox: '为此启动新沙箱',
     barred: '这一步需要可写的连接。',

@@ -3,6 +3,8 @@ export type TermId = 'slot' | 'epoch' | 'pfail' | 'fail' | 'quorum' | 'limits'
 export interface TextPart {
   readonly text: string
   readonly term?: TermId | undefined
+  /** Punctuation after a term, which has to stay on its line. */
+  readonly mark?: string
 }
 
 /** Each term as the page's texts write it, in all languages. */
@@ -15,8 +17,9 @@ export function partsOf(text: string): TextPart[] {
   for (const { 0: word, index, groups = {} } of text.matchAll(WRITTEN)) {
     const term = Object.keys(groups).find((name) => groups[name] !== undefined) as TermId
     if (parts.some((part) => part.term === term)) continue
-    parts.push({ text: text.slice(end, index) }, { text: word, term })
-    end = index + word.length
+    const mark = /^[.,:;)。，：；、）]*/.exec(text.slice(index + word.length))![0]
+    parts.push({ text: text.slice(end, index) }, { text: word, term, mark })
+    end = index + word.length + mark.length
   }
   return [...parts, { text: text.slice(end) }].filter((part) => part.text !== '')
 }

@@ -1,6 +1,7 @@
+import type { ConnectionInfo, NodeAddress } from '../../src-main/contract/model.ts'
 import { isLesson, mayWrite, needsSandbox } from '../model/lessons/lessons.ts'
 import type { StepAction } from '../model/trial-step.ts'
-import type { App } from './app.svelte.ts'
+import { type App, CLEAR_LINE } from './app.svelte.ts'
 import type { Sight } from './trials.svelte.ts'
 
 /* Connects the trial that is under way with the rest of the window. */
@@ -36,7 +37,25 @@ export async function doStep(app: App): Promise<void> {
   if (step === undefined || selected === undefined || isBarred(app)) return
   const { action, at, command, isOpenEnded = false } = step
   if (action !== undefined) return act(action, selected.connectionId, app)
-  if (at !== undefined && command !== undefined) app.typeAt(selected, { host: at.host, port: at.port }, isOpenEnded ? command : `${command}\r`)
+  if (at === undefined || command === undefined) return
+  const data = isOpenEnded ? command : `${command}\r`
+  if (selected.kind === 'cluster') typeInOneTerminal(selected, at, data, app)
+  else app.typeAt(selected, at, data)
+}
+
+/** Redirects move a terminal from node to node, so one for each node would soon be a dozen. A new one opens only if the present one is taken. */
+function typeInOneTerminal(connection: ConnectionInfo, { host, port }: NodeAddress, data: string, app: App): void {
+  const { terminals } = app
+  const tab = terminals.tabs.find(({ tabId, connectionId }) => tabId === terminals.activeId && connectionId === connection.connectionId)
+  const state = app.terminalInsights.stateOf(tab?.terminalId)
+  const isFree = state?.activity === 'idle' && state.target === 'node'
+  const isThere = state?.isConnected === true && state.address.host === host && state.address.port === port
+  // A host's name comes from the cluster, and must not be able to type anything else.
+  const canStay = isFree && (isThere || /^[\w.:-]+$/.test(host))
+  if (canStay) app.layout.showDock('terminal')
+  else app.openTerminal(connection, { host, port })
+  const way = canStay && !isThere ? `connect ${host} ${port}\r` : ''
+  if (terminals.activeId !== undefined) terminals.typeFor(terminals.activeId, `${CLEAR_LINE}${way}${data}`)
 }
 
 async function act(action: StepAction, connectionId: string, app: App): Promise<void> {

@@ -9,9 +9,11 @@ import { picturesOf } from './pictures-of.ts'
 import { type, Workbench } from './workbench.ts'
 
 const STEP_MS = 120_000
-/** In the slot that lessons move, and in one of those that they might drop. */
-const USER_KEYS = ['{slotscope:lesson}:mine', Array.from({ length: 200_000 }, (_, index) => `mine:${index}`).find((key) => keySlot(key) === 5460)!]
-const PICTURED = new Set(['followAsk', 'readAtHeir', 'mend', 'assignFirst'])
+/** The slot that the lesson on repairs would drop if it were empty. */
+const TAKEN_SLOT = 5460
+/** In that slot, and in the one that lessons move. */
+const USER_KEYS = ['{slotscope:lesson}:mine', Array.from({ length: 200_000 }, (_, index) => `mine:${index}`).find((key) => keySlot(key) === TAKEN_SLOT)!]
+const PICTURED = new Set(['readAtHeir', 'mend'])
 
 let workbench: Workbench
 let page: Page
@@ -32,6 +34,7 @@ async function doStep(index: number): Promise<void> {
   const step = page.getByTestId('trial-step').nth(index)
   const id = (await step.getAttribute('data-step'))!
   if (PICTURED.has(id)) await picturesOf(page, `lesson-${id}`)
+  if (id === 'dropSlot') expect(await step.locator('code').innerText()).toBe(`CLUSTER DELSLOTS ${TAKEN_SLOT - 1}`)
   if (await step.getByTestId('trial-act').isVisible()) {
     const opensPlan = (await step.getByTestId('trial-act').innerText()) === 'Open the plan'
     await step.getByTestId('trial-act').click()

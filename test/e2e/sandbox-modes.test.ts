@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
+import { picturesOf } from './pictures-of.ts'
 import { Workbench } from './workbench.ts'
 
 /** What else than a cluster the start dialog starts. */
@@ -16,7 +17,7 @@ describe.skipIf(isMissing(CHROMIUM, 'sandboxes of every mode in the page'))('the
   }, 60_000)
   afterAll(() => workbench?.close())
 
-  async function start(mode: 'replication' | 'sentinel', name: string): Promise<void> {
+  async function start(mode: 'replication' | 'sentinel' | 'empty', name: string): Promise<void> {
     await page.getByRole('button', { name: 'Sandbox options' }).click()
     const dialog = page.getByTestId('start-dialog')
     await dialog.locator(`input[name=mode][value=${mode}]`).click()
@@ -32,6 +33,15 @@ describe.skipIf(isMissing(CHROMIUM, 'sandboxes of every mode in the page'))('the
   it('starts a chain of replicas', { timeout: 90_000 }, async () => {
     await start('replication', 'chain')
     await until('all three servers are shown in sync', async () => (await topology()).match(/replica · in sync/g)?.length === 2, 30_000)
+    expect(workbench.problems).toEqual([])
+  })
+
+  it('starts empty nodes, on which the lesson on building a cluster begins', { timeout: 90_000 }, async () => {
+    await start('empty', 'apart')
+    await picturesOf(page, 'lesson-empty')
+    await page.getByTestId('empty-nodes').getByRole('button').click()
+    await page.getByTestId('trial-type').click()
+    await page.getByTestId('trial-why').getByText('CLUSTERDOWN').waitFor()
     expect(workbench.problems).toEqual([])
   })
 

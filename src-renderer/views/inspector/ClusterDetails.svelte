@@ -15,6 +15,7 @@
   import { DEED_ICONS } from '../deeds/deed-icons.ts'
   import { runDeed, sceneIn } from '../deeds/run-deed.ts'
   import CheckReport from './CheckReport.svelte'
+  import EmptyNodesNote from './EmptyNodesNote.svelte'
   import FactList, { type Fact } from './FactList.svelte'
   import LessonOffer from './LessonOffer.svelte'
   import ShellCommand from './ShellCommand.svelte'
@@ -31,8 +32,9 @@
 
   const isCluster = $derived(topology.kind === 'cluster')
   const uncovered = $derived(slotRangesText(uncoveredRanges(topology.shards.filter((shard) => !isDown(shard, topology)).flatMap((shard) => shard.slotRanges)), 4, text.more))
+  const sandbox = $derived(app.sandboxes.ofConnection(connection.connectionId))
   // The start time does not matter while the cluster is down.
-  const readyMs = $derived(topology.state !== 'ok' ? undefined : app.sandboxes.ofConnection(connection.connectionId)?.readyMs)
+  const readyMs = $derived(topology.state !== 'ok' ? undefined : sandbox?.readyMs)
   const former = $derived(new Set(topology.shards.flatMap(({ formerPrimaryIds = [] }) => formerPrimaryIds)))
   const sentinelFacts = $derived((topology.sentinelGroups ?? []).map(({ name, quorum, sentinels }, _, groups) => {
     const { mode } = app.messages.sentinels
@@ -70,6 +72,7 @@
   {#if readyMs !== undefined}
     <p class="ready" data-testid="ready-time"><Icon name="done" />{app.messages.start.readyIn(formatDuration(Math.round(readyMs)))}</p>
   {/if}
+  {#if sandbox?.mode === 'empty'}<EmptyNodesNote {sandbox} />{/if}
   <FactList {facts} />
   <ul class="shards">
     {#each topology.shards.slice(0, SHARDS_SHOWN) as shard (shard.letter)}

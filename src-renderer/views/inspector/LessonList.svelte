@@ -45,7 +45,7 @@
   }
 
   .wide button {
-    grid-template-columns: auto 168px 1fr;
+    grid-template-columns: auto 188px 1fr;
   }
 
   .wide .title {

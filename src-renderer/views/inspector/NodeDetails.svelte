@@ -72,7 +72,7 @@
     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={node.role !== 'primary' || former} />
     <strong class="mono">{formatAddress(node)}</strong>
   </header>
-  <p class="health {look.tone}"><HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term term={node.health} text={health} />{:else}{health}{/if}</p>
+  <p class="health {look.tone}"><HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span><Term term={node.health} text={words.health[node.health]} />{node.reason === undefined ? '' : app.messages.app.colon + troubleText(node, app.messages)}</span>{:else}{health}{/if}</p>
   <DeedButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
   <FactList {facts} />
   {#if isCluster}

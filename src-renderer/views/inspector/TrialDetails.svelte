@@ -41,7 +41,7 @@
   }
 </script>
 
-<div class="stack" data-testid="trial" data-trial={trial.id} data-done={doneCount} data-over={isOver}>
+<div class="stack" class:tall={!app.layout.narrow} data-testid="trial" data-trial={trial.id} data-done={doneCount} data-over={isOver}>
   <p class="visually-hidden" role="status">{words[doneCount - 1]?.why} {words[doneCount]?.task ?? end}</p>
   <ol bind:this={list}>
     {#each trial.steps as step, index (index)}
@@ -118,6 +118,15 @@
   li,
   .deeds {
     scroll-margin: var(--space-3);
+  }
+
+  /* In a wide window, notices cover the lower end of the inspector. */
+  .tall {
+    padding-bottom: 80px;
+  }
+
+  .tall :is(li, .deeds) {
+    scroll-margin-bottom: 96px;
   }
 
   .deeds {

@@ -13,7 +13,7 @@ export function lessonCommands(app: App): PaletteCommand[] {
   return LESSONS.map((id) => ({ name: command(names[id].title), icon: 'play', words: SEARCH_WORDS, isAside: true, run: () => void openTrial(id, app) }))
 }
 
-/** Goes on with the trial in sight. Each typed step leaves the focus in the terminal, and from there this is the shortest way by keyboard. */
+/** Goes on with the trial in sight. From the terminal, this is the shortest way by keyboard. */
 export function stepCommands(app: App): PaletteCommand[] {
   const { current, step } = app.trials
   const text = app.messages.lessons

@@ -30,6 +30,8 @@
   const broken = $derived(connection?.status === 'broken')
   const moving = $derived(topology ? slotMoves(topology).reduce((sum, move) => sum + move.slots.length, 0) : 0)
   const disputed = $derived(topology?.disputedCount ?? 0)
+  // Advice would offer to mend what a lesson has broken on purpose.
+  const isTeaching = $derived(app.selection.current.kind === 'trial' && app.trials.step !== undefined && topology?.kind === 'cluster' && app.sandboxes.ofConnection(connection?.connectionId ?? '') !== undefined)
 
   /** Hiding the time line also returns to the present. */
   function toggleTimeLine() {
@@ -47,7 +49,8 @@
       <span class="fact state {topology.state}" data-testid="cluster-state">
         <HealthMark {...STATE_MARK[topology.state]} /><span class="long">{topology.kind === 'cluster' ? text.stateLabel : app.messages.inspector.state}{app.messages.app.colon}</span>{text.states[topology.state]}
       </span>
-      <div class="facts">
+      <!-- A term on the hidden line scrolls into sight when it gets the focus. -->
+      <div class="facts" onfocusout={({ currentTarget }) => currentTarget.scrollTo(0, 0)}>
         {#if isPast}<span class="fact past" role="status" title={app.messages.timeLine.pastHint} data-testid="past">{app.messages.timeLine.past(formatClock(app.timeLine.shownEntry(connection.connectionId)?.atMs ?? 0))}</span>{/if}
         {#if broken}<span class="fact past">{app.messages.advice.silentShort(formatClock(connection.statusSinceMs).slice(0, 8))}</span>{/if}
         {#if disputed > 0}<button type="button" class="fact disputed" data-testid="disputed" onclick={() => app.layout.chooseTopologyMode('views')}><HealthMark tone="warn" shape="bang" />{app.messages.insight.disputed(disputed)}</button>{/if}
@@ -73,7 +76,7 @@
     {:else if topology.barred !== undefined}
       <BarredNote commands={topology.barred} username={connection.username ?? 'default'} />
     {/if}
-    <AdviceNote connectionId={connection.connectionId} />
+    {#if !isTeaching}<AdviceNote connectionId={connection.connectionId} />{/if}
     {#if app.layout.topologyMode === 'graph'}
       <AddressDrop {topology}>
         {#if topology.nodes.length >= DENSE_FROM_NODES}
@@ -192,6 +195,17 @@
     height: 26px;
     line-height: 26px;
     overflow: hidden;
+  }
+
+  /* There is no room for more than a sliver of a fact. */
+  @container (width < 600px) {
+    header {
+      gap: var(--space-2);
+    }
+
+    .facts > .fact:not(.past, .disputed) {
+      display: none;
+    }
   }
 
   .segmented {

@@ -5,7 +5,7 @@ import { partsOf } from '../../../src-renderer/model/terms.ts'
 
 describe('terms in a text', () => {
   it('are marked once each, and the text stays whole', () => {
-    expect(partsOf('PFAIL, then FAIL; FAIL stays')).toEqual([{ text: 'PFAIL', term: 'pfail' }, { text: ', then ' }, { text: 'FAIL', term: 'fail' }, { text: '; FAIL stays' }])
+    expect(partsOf('PFAIL, then FAIL; FAIL stays')).toEqual([{ text: 'PFAIL', term: 'pfail', mark: ',' }, { text: ' then ' }, { text: 'FAIL', term: 'fail', mark: ';' }, { text: ' FAIL stays' }])
   })
 
   it('are not found inside other words', () => {
