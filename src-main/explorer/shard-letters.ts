@@ -3,7 +3,7 @@ import type { Shard } from './topology.ts'
 
 /**
  * Gives each shard a letter and a colour, which it keeps for life: through failover (the promoted replica takes over the letter),
- * reshards and restarts. Letters are never reused.
+ * reshards and restarts. The letter of a shard that has had slots is never reused.
  */
 export class ShardLetters {
   private readonly indexByPrimary = new Map<string, number>()
@@ -12,9 +12,12 @@ export class ShardLetters {
   /** Former primaries that were replaced, with the shard they belonged to. */
   private replaced: ReadonlyMap<string, number> = new Map()
   private next = 0
+  /** From this index on, no shard has had slots yet. */
+  private firstProvisional = 0
 
   /** The shards of a cluster, sorted by their first slot. Those without slots come last. */
   shardsOf(lines: readonly ClusterNodeLine[]): Shard[] {
+    if (lines.some(({ nodeId, role }) => role === 'replica' && (this.indexByPrimary.get(nodeId) ?? -1) >= this.firstProvisional)) this.dropProvisional()
     const replicas = Map.groupBy(lines.filter((line) => line.role === 'replica'), (line) => line.primaryId)
     const all = lines.filter((line) => line.role === 'primary').sort(byFirstSlot)
     this.replaced = this.replacedAmong(all, replicas)
@@ -24,7 +27,14 @@ export class ShardLetters {
     this.nameAll(primaries)
     const shards = primaries.map((primary) => this.shardOf(primary, replicas.get(primary.nodeId) ?? []))
     for (const shard of shards) for (const id of [shard.primaryId, ...shard.replicaIds]) this.indexByMember.set(id, shard.colorIndex)
+    for (const { slotCount, colorIndex } of shards) if (slotCount > 0) this.firstProvisional = Math.max(this.firstProvisional, colorIndex + 1)
     return shards
+  }
+
+  /** Every node joins as a primary. One that then becomes a replica was never a shard, and must leave no gap in the letters. */
+  private dropProvisional(): void {
+    for (const indexes of [this.indexByPrimary, this.indexByMember]) for (const [nodeId, index] of indexes) if (index >= this.firstProvisional) indexes.delete(nodeId)
+    this.next = this.firstProvisional
   }
 
   /**

@@ -48,6 +48,13 @@ describe('shard letters', () => {
     expect(letters(shards.shardsOf(lines(primary(1, '').replace('master', 'master,fail'), primary(2, '0-16383'))))).toEqual(['B2', 'A1'])
   })
 
+  it('leave no gap for a node that joined to become a replica', () => {
+    const shards = new ShardLetters()
+    shards.shardsOf(lines(primary(1, '0-16383'), primary(2, ''), primary(3, '')))
+    expect(letters(shards.shardsOf(lines(primary(1, '0-16383'), replica(2, 3), primary(3, ''))))).toEqual(['A1', 'B3'])
+    expect(letters(shards.shardsOf(lines(primary(1, '9-16383'), replica(2, 3), primary(3, '0-8'), primary(4, ''))))).toEqual(['B3', 'A1', 'C4'])
+  })
+
   it('are new for a new primary and never used twice', () => {
     const shards = new ShardLetters()
     shards.shardsOf(lines(primary(1, '0-5460'), primary(2, '5461-16383')))
