@@ -48,14 +48,11 @@ describe.each(KINDS)('changes at a server: %s', (kind) => {
 
   it(`${KIND_NAMES[kind]} names what scripts write, and what expires by itself`, async () => {
     feed.take()
-    await node.send(['EVAL', "redis.call('SET', KEYS[1], 1, 'PX', 30)", '1', 'short'])
-    const heard: string[] = []
-    await until('the key is named twice', async () => {
-      await feed.catchUp()
-      heard.push(...feed.take().keys)
-      return heard.length === 2
-    })
-    expect(heard).toEqual(['short', 'short'])
+    const toldBefore = feed.toldCount
+    await node.send(['EVAL', "redis.call('SET', KEYS[1], 1, 'PX', 500)", '1', 'short'])
+    // Counted as told, because the feed keeps one entry for a key however often it was named.
+    await until('the key is named twice', () => feed.toldCount === toldBefore + 2)
+    expect([...feed.take().keys]).toEqual(['short'])
   })
 
   it(`${KIND_NAMES[kind]} says that a database was emptied`, async () => {

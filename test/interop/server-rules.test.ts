@@ -153,9 +153,9 @@ async function ownerIn(node: TestNode, slot: number): Promise<string | undefined
   return parseClusterNodes(await node.text('cluster', 'nodes')).find(({ slotRanges }) => slotRanges.some(([first, last]) => first <= slot && slot <= last))?.nodeId
 }
 
-/** Makes a node the owner, with an epoch above all others. */
+/** Makes a node the owner, with an epoch above all others. In one transaction: a heartbeat in between would give the slots back. */
 async function take(node: TestNode, ...slots: readonly number[]): Promise<void> {
-  await node.call('cluster', 'delslots', ...slots)
-  await node.call('cluster', 'addslots', ...slots)
-  await node.call('cluster', 'bumpepoch')
+  const commands = [['multi'], ['cluster', 'delslots', ...slots], ['cluster', 'addslots', ...slots], ['cluster', 'bumpepoch'], ['exec']]
+  const replies = await Promise.all(commands.map((command) => node.call(...command)))
+  expect(replies.at(-1)).toEqual(['OK', 'OK', expect.any(String)])
 }

@@ -92,7 +92,7 @@ describe.each(KINDS)('a live import: %s', (kind) => {
     })
 
     // The sentinels' part in it is the same everywhere.
-    it.runIf(kind === 'redis-server')('follows a failover, and looks at everything again', async () => {
+    if (kind === 'redis-server') it('follows a failover, and looks at everything again', async () => {
       const writer = new BusyWriter(source.sentinelPorts, 2)
       const run = importLive()
       await run.says('now follows')
