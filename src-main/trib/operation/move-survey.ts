@@ -43,7 +43,7 @@ export async function surveyMove(move: SlotMove, source: TribNode): Promise<Move
   const sample = await sampleKeys(move, counts, source)
   const watch = await BigKeyWatch.of(source)
   const { bigKeys, isComplete } = watch.isNeeded ? await searchBigKeys(move, counts, source, watch) : { bigKeys: [], isComplete: true }
-  const sizes = sample.length === 0 ? [] : await watch.sizes(source, sample)
+  const sizes = await watch.sizes(source, sample)
   const bytesPerKey = mean(sizes)
   const bigBytes = bigKeys.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
   const sizeBytes = Math.max(bigBytes, Math.round(bytesPerKey * keyCount))

@@ -25,4 +25,11 @@ it('tells how many keys have come while slots go as a whole, and stops with the 
   await vi.advanceTimersByTimeAsync(5000)
   expect(told).toHaveLength(2)
   expect(vi.getTimerCount()).toBe(0)
+
+  // A count that comes back after the operation's end is not told.
+  arriving.note(migration('snapshotting'))
+  vi.advanceTimersByTime(1000)
+  arriving.stop()
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(told).toHaveLength(2)
 })

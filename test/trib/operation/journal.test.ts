@@ -1,7 +1,8 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findJournal, Journal, listJournals, newOperationId } from '../../../src-main/trib/operation/journal.ts'
 import { lockNodes } from '../../../src-main/trib/operation/node-locks.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../src-main/trib/mover/move-settings.ts'
@@ -16,6 +17,21 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('the journal of an operation', () => {
+  it('has each line on the disk before it goes on, and says when it ended', () => {
+    const journal = Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS)
+    const synced: unknown[] = []
+    const sync = vi.spyOn(fs, 'fdatasyncSync').mockImplementation(() => void synced.push(JSON.parse(readFileSync(journal.path, 'utf8').split('\n').at(-2)!)))
+    syncBuiltinESMExports()
+    onTestFinished(() => {
+      sync.mockRestore()
+      syncBuiltinESMExports()
+    })
+    journal.append({ record: 'begin', step: 0 })
+    journal.append({ record: 'end', outcome: 'done' })
+    journal.close()
+    expect(synced).toEqual([{ record: 'begin', step: 0 }, { record: 'end', outcome: 'done', at: findJournal(folder, 'reshard-1').endedAt ?? 'a time' }])
+  })
+
   it('tells how far it came', () => {
     const journal = Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS)
     journal.append({ record: 'begin', step: 0 })

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { OperationLog, readOperationLog } from '../../../src-main/trib/operation/operation-log.ts'
 
 let folder: string
@@ -27,6 +27,22 @@ describe('the log of an operation', () => {
     expect(statSync(join(folder, 'logs', 'fix-1.log')).mode & 0o77).toBe(0)
   })
 
+  it('writes commands a moment later, together, and leaves no timer behind', () => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const log = open()
+    log.sent('a:1', [['PING']])
+    expect(vi.getTimerCount()).toBe(0)
+    for (const lineCount of [1, 2]) {
+      for (const key of ['a', 'b']) log.sent('a:1', [['DEL', key]])
+      vi.advanceTimersByTime(250)
+      expect(texts()).toEqual(Array(lineCount).fill('a:1> DEL: 2 keys'))
+    }
+    log.sent('a:1', [['DEL', 'c']])
+    log.close()
+    expect(vi.getTimerCount()).toBe(0)
+  })
+
   it('is empty where there is none', () => expect(readOperationLog(folder, 'fix-1')).toEqual([]))
 
   it('says once that it is full', () => {
@@ -41,5 +57,6 @@ describe('the log of an operation', () => {
     log.note('one')
     log.note('two')
     expect(complaints).toEqual([expect.stringMatching(/^The log of this operation cannot be written: /)])
+    expect(texts).toThrow('ENOTDIR')
   })
 })

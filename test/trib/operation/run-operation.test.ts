@@ -1,10 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TribEvent } from '../../../src-main/trib/event.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../src-main/trib/mover/move-settings.ts'
 import type { StepContext } from '../../../src-main/trib/operation/operation-context.ts'
+import { readOperationLog } from '../../../src-main/trib/operation/operation-log.ts'
 import { resumeOperation, rollBackOperation, runOperation, runUnjournalled, type RunRequest } from '../../../src-main/trib/operation/run-operation.ts'
 import type { OperationPlan } from '../../../src-main/trib/plan/operation-plan.ts'
 import type { TribRefusal } from '../../../src-main/trib/refusal.ts'
@@ -132,6 +133,28 @@ describe('an operation that failed half way', () => {
     expect(setSlots()).toEqual(['1 STABLE', '2 STABLE', '2 MIGRATING', '1 MIGRATING'])
     expect(journalOf(operationId).map(({ record }) => record).slice(5)).toEqual(['rolling-back', 'undone', 'undone', 'end'])
     for (const again of [resumeOperation, rollBackOperation]) await expect(again(operationId, request())).rejects.toMatchObject({ code: 'NO_JOURNAL', lines: [`[ERR] Operation ${operationId} has ended: it was rolled back.`] })
+  })
+
+  it.each([resumeOperation, rollBackOperation])('is left alone if another process has ended it while this one connected', async (finish) => {
+    const { operationId = '' } = await failHalfWay()
+    const before = setSlots()
+    const finishing = finish(operationId, request())
+    appendFileSync(join(journalFolder, `${operationId}.jsonl`), '{"record":"end","outcome":"done"}\n')
+    await expect(finishing).rejects.toMatchObject({ code: 'NO_JOURNAL' })
+    expect(setSlots()).toEqual(before)
+  })
+
+  it('has its steps, commands, warnings and the reason in its log', async () => {
+    const { operationId = '' } = await failHalfWay()
+    vi.spyOn(closeSlot, 'perform').mockImplementation(async (_, { onEvent }) => {
+      onEvent({ kind: 'note', text: 'By the way' })
+      onEvent({ kind: 'warning', text: 'Careful' })
+    })
+    await resumeOperation(operationId, request())
+    const [first, second] = [1, 2].map((slot) => `Step ${slot} of 2: close slot ${slot} at 127.0.0.1:7001`)
+    expect(readOperationLog(journalFolder, operationId).map((line) => line.slice(line.indexOf(' ') + 1))).toEqual([
+      first, '127.0.0.1:7001> CLUSTER SETSLOT 1 STABLE', second, '127.0.0.1:7001> CLUSTER SETSLOT 2 STABLE', expect.stringContaining('ERR not now'), second, '[WARNING] Careful',
+    ])
   })
 
   it('does not go on once it is being taken back', async () => {

@@ -34,5 +34,21 @@ describe('what an operation sent', () => {
     expect([summary.take(), summary.take()]).toEqual([['a:1> RESTORE-ASKING: 6 keys'], []])
   })
 
+  it.each([
+    [[['MIGRATE', 'b', '2', 'key', '0', '5']], 'MIGRATE: 1 key'],
+    [[['RESTORE', 'KEYS', '0', 'value']], 'RESTORE: 1 key'],
+    [[['EVAL', 'x']], 'EVAL: the script that hands slots over, once'],
+    [[['EVAL', 'x'], ['EVAL', 'y']], 'EVAL: the script that hands slots over, 2 times'],
+    [[['EVALSHA', 'x']], 'EVALSHA: the script that places and drops copies, for 1 key'],
+    [[['EVALSHA', 'x'], ['EVALSHA', 'x']], 'EVALSHA: the script that places and drops copies, for 2 keys'],
+    [[['SCRIPT', 'LOAD', 'a long text']], 'SCRIPT LOAD'],
+    [[['CLUSTER', 'NODES'], ['CLUSTER', 'BUMPEPOCH'], ['CLUSTER', 'INFO']], 'CLUSTER BUMPEPOCH'],
+    [[['DUMP', 'setslot'], ['DEL', 'setslot']], 'DEL: 1 key'],
+  ])('sums up %j', (commands, line) => expect(linesFor(commands)).toEqual([`a:1> ${line}`]))
+
+  it('says whether any command of a write changes something', () => {
+    expect([[['DEL', 'a'], ['PING']], [['PING']]].map((commands) => new SentSummary().add('a:1', commands))).toEqual([true, false])
+  })
+
   it('has one line for what was sent several times', () => expect(linesFor([['CLUSTER', 'BUMPEPOCH']], [['CLUSTER', 'BUMPEPOCH']])).toEqual(['a:1> CLUSTER BUMPEPOCH (2 times)']))
 })
