@@ -1,6 +1,7 @@
 import { adviceEn } from './advice-en.ts'
 import { deedsEn } from './deeds-en.ts'
 import { changesEn } from './changes-en.ts'
+import { toldEn } from './told-en.ts'
 import { topologyInsightEn } from './topology-insight-en.ts'
 import { terminalEn } from './terminal-en.ts'
 import { connectEn } from './connect-en.ts'
@@ -20,7 +21,7 @@ const plural = (count: number, one: string, many: string) => (count === 1 ? `1 $
 
 export const en = {
   /** A reason in the words of the services, which are English. */
-  told: (text: string) => text,
+  told: toldEn,
   ...adviceEn,
   ...sandboxNodesEn,
   ...changesEn,

@@ -35,7 +35,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('k
     await fillIn(page, 'change-source', 'rediss://127.0.0.1:1')
     await page.getByRole('alert').getByText('Type one address').waitFor()
     await fillIn(page, 'change-source', `127.0.0.1：${server!.port}`)
-    await page.getByRole('alert').getByText(/password/).waitFor()
+    await page.getByRole('alert').getByText('is missing or wrong').waitFor()
     await picturesOf(page, 'import-refused')
     await fillIn(page, 'source-password', 'sésame')
     await page.getByTestId('change-way-copy').check()
@@ -57,7 +57,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('k
     await planText(page)
     await picturesOf(page, 'restore')
     await page.getByTestId('change-start').press('Enter')
-    await page.getByText('1 keys restored, 1 were there already').waitFor()
+    await page.getByText('Keys restored: 1. Already there and left alone: 1.').waitFor()
     expect([await cluster.get('用户:1'), await cluster.get('user:2')]).toEqual(['Ada', 'newer'])
   })
 
