@@ -1,4 +1,5 @@
-import { globSync, mkdirSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { Stryker } from '@stryker-mutator/core'
 import { Seeded } from '../fuzz/seeded.ts'
@@ -73,6 +74,9 @@ const testFiles = tests.flatMap((name) => (name.endsWith('.ts') ? [name] : globS
 // Whole nodes take seconds, so they come last.
 testFiles.sort((a, b) => Number(startsNodes(a)) - Number(startsNodes(b)))
 process.env['MUTANTS_TESTS'] = testFiles.join(' ')
+// Each change loads the same files again.
+process.env['NODE_COMPILE_CACHE'] = mkdtempSync(join(tmpdir(), 'slotscope-mutants-'))
+process.once('exit', () => rmSync(process.env['NODE_COMPILE_CACHE']!, { recursive: true, force: true }))
 process.env['SLOTSCOPE_SERVERS'] ??= resolve('.cache/servers')
 const results = await new Stryker(optionsFor(passages)).runMutationTest()
 const noticed = results.filter(({ status }) => NOTICED.includes(status)).length

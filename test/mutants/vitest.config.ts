@@ -21,6 +21,7 @@ export default defineConfig({
     sequence: { sequencer: AsNamed },
     // Each change loads the tests again. Node does that in a third of the time.
     isolate: false,
-    experimental: { viteModuleRunner: false },
+    setupFiles: ['test/mutants/keep-compiled.ts'],
+    experimental: { viteModuleRunner: false, nodeLoader: false },
   },
 })
