@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
+import { carryOut, fromPalette } from './changing.ts'
 import { picturesOf } from './pictures-of.ts'
 import { Workbench } from './workbench.ts'
 
@@ -43,6 +44,12 @@ describe.skipIf(isMissing(CHROMIUM, 'sandboxes of every mode in the page'))('the
     await page.getByTestId('trial-type').click()
     await page.getByTestId('trial-why').getByText('CLUSTERDOWN').waitFor()
     expect(workbench.problems).toEqual([])
+  })
+
+  it('lets a plan make a cluster of them, with no address typed', async () => {
+    await fromPalette(page, 'Create a cluster')
+    await carryOut(page)
+    await until('three shards are shown', async () => (await topology()).match(/33\.3%/g)?.length === 3, 30_000)
   })
 
   it('starts a group with sentinels, which opens again after it was stopped', { timeout: 120_000 }, async () => {

@@ -47,9 +47,10 @@ describe.each(KINDS)('changes at a server: %s', (kind) => {
   })
 
   it(`${KIND_NAMES[kind]} names what scripts write, and what expires by itself`, async () => {
-    feed.take()
+    // The first script loads Lua, which may take longer than a short-lived key lasts.
+    expect([...(await told("EVAL redis.call('SET',KEYS[1],1) 1 short")).keys]).toEqual(['short'])
     const toldBefore = feed.toldCount
-    await node.send(['EVAL', "redis.call('SET', KEYS[1], 1, 'PX', 500)", '1', 'short'])
+    await node.send(['PEXPIRE', 'short', '500'])
     // Counted as told, because the feed keeps one entry for a key however often it was named.
     await until('the key is named twice', () => feed.toldCount === toldBefore + 2)
     expect([...feed.take().keys]).toEqual(['short'])
