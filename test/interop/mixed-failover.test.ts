@@ -13,7 +13,9 @@ const ARRANGEMENTS: Record<string, readonly ServerKind[]> = {
   'embedded primaries, real replicas': ['slotscope', 'slotscope', 'slotscope', 'redis-server', 'redis-server', 'redis-server'],
   'real primaries, embedded replicas': ['redis-server', 'redis-server', 'redis-server', 'slotscope', 'slotscope', 'slotscope'],
   'both kinds in both roles': ['slotscope', 'redis-server', 'slotscope', 'redis-server', 'slotscope', 'redis-server'],
-  'embedded primaries, newer replicas': ['slotscope', 'slotscope', 'slotscope', 'redis-8', 'valkey-8', 'valkey-9'],
+  // Never in one cluster: Valkey 8.1 takes a bus extension of Redis 8.0 for a client address, saves it, and then can't read its own nodes.conf.
+  'embedded primaries, newer replicas of Redis': ['slotscope', 'slotscope', 'slotscope', 'redis-8', 'redis-8', 'redis-8'],
+  'embedded primaries, newer replicas of Valkey': ['slotscope', 'slotscope', 'slotscope', 'valkey-8', 'valkey-8', 'valkey-9'],
   'Redis 8.0 alone': Array<ServerKind>(6).fill('redis-8'),
   'Valkey 8.1 alone': Array<ServerKind>(6).fill('valkey-8'),
   'Valkey 9.1 alone': Array<ServerKind>(6).fill('valkey-9'),

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -63,8 +64,11 @@ export async function startNode(kind: ServerKind, port: number, extra: readonly 
       await process.stop('SIGKILL')
     },
   }
-  await until(`${kind} on port ${port} answers; it printed: ${process.output().slice(-300)}`, () => isAnswering(client), START_MS)
-  return node
+  const ended = once(process.child, 'close').then(() => 'ended')
+  const outcome = await until('it answers', () => Promise.race([ended, isAnswering(client)]), START_MS).catch(String)
+  if (outcome === true) return node
+  await node.crash()
+  throw new Error(`${kind} on port ${port} did not start (${outcome}). It printed: ${process.output().slice(0, 3000)}`)
 }
 
 /** A server that asks for a password is up as well. */
