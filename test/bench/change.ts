@@ -17,13 +17,17 @@ export async function change(): Promise<void> {
   const workbench = await Workbench.open()
   try {
     const { page } = await workbench.visit(LOOK)
+    await page.getByTestId('start-sandbox').first().waitFor()
+    const clickedAt = performance.now()
     await startSandbox(page)
+    const startMs = performance.now() - clickedAt
     const growthMs = await timeGrowth(page)
     const sandboxPlanMs = await timeSandboxPlan(page)
     const largePlanMs = await timeLargePlan(workbench)
     const framesPerSecond = await dragAmongThousand(page)
     keepTable('change', `a cluster is changed in the page, in Chromium; plans are medians of ${PLANS}`, [
       ['what', 'measured', 'reach'],
+      ['from Start a cluster to six nodes in the picture', `${(startMs / 1000).toFixed(1)} s`, '≤ 2 s'],
       ['from Add a shard to four even shards', `${(growthMs / 1000).toFixed(1)} s`, '≤ 60 s'],
       ['all 16,384 slots of a sandbox to one primary, from the choice to the drawn plan', `${sandboxPlanMs.toFixed(0)} ms`, '≤ 1000 ms'],
       ['a made-up plan that moves all slots of 1,000 nodes, from its arrival until it is drawn', `${largePlanMs.toFixed(0)} ms`, '≤ 1000 ms'],

@@ -1,5 +1,7 @@
 import { Readable, Writable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
+// Loaded here, so that compiling its several hundred files doesn't count towards a test's time limit.
+import '../../src-main/cli/cli.ts'
 import { runSlotscope } from '../../src-main/cli/dispatch.ts'
 import { nearestWord } from '../../src-main/cli/suggestion.ts'
 

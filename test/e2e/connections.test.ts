@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../explorer/small-cluster.ts'
 import { CHROMIUM, type Look, screenshot, terminalText } from '../support/browser.ts'
 import { makeCertificates, type Certificates } from '../support/certificates.ts'
-import { freePorts } from '../support/free-ports.ts'
+import { freePortRow, freePorts } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { stopNodes, type TestNode } from '../support/redis-nodes.ts'
 import { SSH_AGENT, startSshAgent, type SshAgent } from '../support/ssh-agent.ts'
@@ -36,13 +36,13 @@ describe.skipIf(missing)('ways into a cluster', () => {
     page = (await workbench.visit(LARGE)).page
     nodes = await startCluster('slotscope', 3, 0)
     hidden = await startCluster('slotscope', 3, 0)
-    const [first, ...deadPorts] = await freePorts(4)
-    relays = await Promise.all(hidden.map((node, i) => startRelay(node.port, first! + i)))
+    const [first, deadPorts] = [await freePortRow(3), await freePorts(3)]
+    relays = await Promise.all(hidden.map((node, i) => startRelay(node.port, first + i)))
     for (const [i, node] of hidden.entries()) {
       await node.call('config', 'set', 'cluster-announce-bus-port', node.port + 10000)
       await node.call('config', 'set', 'cluster-announce-port', deadPorts[i]!)
     }
-    for (const node of hidden) await until('the announced ports are known', async () => deadPorts.every(async (port) => (await node.text('cluster', 'nodes')).includes(`:${port}@`)))
+    for (const node of hidden) await until('the announced ports are known', () => node.text('cluster', 'nodes').then((text) => deadPorts.every((port) => text.includes(`:${port}@`))))
     certificates = makeCertificates()
     secure = await startTlsCluster(certificates, { username: 'reader', password: 'sesame' })
   }, 120_000)

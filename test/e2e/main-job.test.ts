@@ -24,11 +24,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('the first vi
     expect(lines[0]).toMatch(/display|Electron/)
   })
 
-  it('starts a sandbox of six embedded nodes at one click, in seconds', async () => {
+  it('starts a sandbox of six embedded nodes at one click', async () => {
     await screenshot(page, '01-empty')
-    const clickedAt = performance.now()
     ports = await startSandbox(page)
-    const readyAfterMs = performance.now() - clickedAt
     expect(ports).toHaveLength(6)
     for (const port of ports) {
       const node = new Redis({ port, host: '127.0.0.1' })
@@ -36,8 +34,6 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('the first vi
       node.disconnect()
     }
     await screenshot(page, '02-sandbox')
-    // Under two on a quiet machine; this one may be busy. `npm run bench -- start` measures how long the nodes take.
-    expect(readyAfterMs).toBeLessThan(10_000)
   })
 
   it('tells the two hops of a MOVED in terminal and trace', async () => {

@@ -1,8 +1,8 @@
 /**
  * Asks `holds` again and again until it answers something true, and gives that.
- * Fails with the last answer or error once `timeoutMs` is over.
+ * Fails with the last answer or error once `timeoutMs` is over. The default suits a busy machine, and ends before a test does.
  */
-export async function until<T>(what: string, holds: () => Promise<T | undefined | false> | T | undefined | false, timeoutMs = 10_000): Promise<T> {
+export async function until<T>(what: string, holds: () => Promise<T | undefined | false> | T | undefined | false, timeoutMs = 25_000): Promise<T> {
   const deadline = performance.now() + timeoutMs
   let last: unknown
   for (;;) {

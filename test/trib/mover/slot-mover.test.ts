@@ -133,6 +133,16 @@ describe('a move that was cut off, when it is gone on with', () => {
     expect(cluster.touched).toEqual([{ slots: [2] }, { slots: [1, 3], copies: { copiesAt: target.nodeId, ownerRun: '1' } }])
   })
 
+  it.each(['is open, though no key has gone yet', 'is closed, but the target has a key of it'])('never notes copies for a slot that %s', async (state) => {
+    const cluster = start()
+    const keys = cluster.fill([2])
+    const [key] = cluster.source.keysIn(2)
+    if (state.startsWith('is open')) cluster.open([2])
+    else cluster.target.keys().set(key!, keys.get(key!)!)
+    await cluster.move([2])
+    expect([cluster.touched, cluster.target.keys()]).toEqual([[{ slots: [2] }], keys])
+  })
+
   it('tells all who do not know yet of slots that have been handed over', async () => {
     const cluster = start()
     const { source, target } = cluster
