@@ -8,7 +8,7 @@ export default defineConfig({
     hookTimeout: 120_000,
     // Each file has a browser and servers of its own, and waits for them half of the time.
     maxWorkers: 3,
-    sequence: { sequencer: longestFirst('looks', 'topology') },
+    sequence: { sequencer: longestFirst('looks', 'operator', 'trials', 'topology', 'lessons', 'cluster-life', 'changes') },
     reporters: ['default'],
   },
 })

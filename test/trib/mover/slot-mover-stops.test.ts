@@ -175,7 +175,7 @@ describe('a source that is lost', () => {
     await expect(cluster.move(SLOTS, BY_MIGRATE)).rejects.toMatchObject({ reason: 'lost' })
     expect(target.keys()).toEqual(new Map([[key, keys.get(key!)]]))
     expect(source.keys().size).toBe(keys.size - 1)
-    expect(cluster.touched.filter(({ copies }) => copies?.unanswered !== undefined)).toEqual([])
+    expect(JSON.stringify(cluster.touched)).not.toContain('unanswered')
     await cluster.move(SLOTS, BY_MIGRATE)
     expect(target.keys()).toEqual(keys)
     expect(slotsOf(cluster)).toEqual({ atSource: [], atTarget: SLOTS, open: [] })
