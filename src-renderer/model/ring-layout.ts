@@ -108,7 +108,8 @@ function slotRing(groups: readonly ShardGroup[], boxes: readonly Box[], centre: 
     })
     arcs.push(...own)
     const widest = own.toSorted((a, b) => b.last - b.first - (a.last - a.first)).slice(0, SPOKES_PER_SHARD)
-    const drawn = widest.filter((arc, rank) => rank === 0 || facesBox(arc, box, centre))
+    const facing = widest.filter((arc) => facesBox(arc, box, centre))
+    const drawn = facing.length > 0 ? facing : widest.slice(0, 1)
     spokes.push(...drawn.map((arc) => ({ letter: arc.letter, colorIndex: arc.colorIndex, path: spokePath(arc, box, centre, outerRadius) })))
   })
   return { centre, innerRadius, outerRadius, arcs, spokes }

@@ -106,8 +106,13 @@
     gap: 2px var(--space-4);
   }
 
-  dl {
+  h3 {
     flex: 1;
+  }
+
+  dl {
+    flex: 1 0 100%;
+    order: 1;
   }
 
   dl div {

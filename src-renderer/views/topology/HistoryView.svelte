@@ -124,4 +124,15 @@
     min-width: 0;
     overflow-wrap: anywhere;
   }
+
+  @container (width < 600px) {
+    ol > li {
+      grid-template-columns: minmax(0, 1fr) auto;
+      gap: 0;
+    }
+
+    ul {
+      grid-area: 2 / 1 / auto / -1;
+    }
+  }
 </style>

@@ -197,6 +197,13 @@
     overflow: hidden;
   }
 
+  /* The first item of a line never wraps. Without this one before it, a fact would be cut off in the middle of a word. */
+  .facts:not(:has(.past, .disputed))::before {
+    height: 100%;
+    margin-right: calc(-1 * var(--space-4));
+    content: '';
+  }
+
   /* There is no room for more than a sliver of a fact. */
   @container (width < 600px) {
     header {
