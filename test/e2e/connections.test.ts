@@ -36,6 +36,8 @@ describe.skipIf(missing)('ways into a cluster', () => {
     page = (await workbench.visit(LARGE)).page
     nodes = await startCluster('slotscope', 3, 0)
     hidden = await startCluster('slotscope', 3, 0)
+    // On a busy machine the nodes would take each other for failed, and refuse the commands below.
+    for (const node of [...nodes, ...hidden]) await node.call('config', 'set', 'cluster-node-timeout', 15_000)
     const [first, deadPorts] = [await freePortRow(3), await freePorts(3)]
     relays = await Promise.all(hidden.map((node, i) => startRelay(node.port, first + i)))
     for (const [i, node] of hidden.entries()) {
@@ -196,6 +198,7 @@ describe.skipIf(missing)('ways into a cluster', () => {
   })
 
   it('a cluster in state fail opens as what it is', async () => {
+    for (const node of nodes) await node.call('config', 'set', 'cluster-node-timeout', 2000)
     await nodes[1]!.stop('SIGKILL')
     await until('the cluster is down', async () => (await nodes[0]!.text('cluster', 'info')).includes('cluster_state:fail'), 20_000)
     await openDialog()
@@ -239,7 +242,7 @@ describe.skipIf(missing)('ways into a cluster', () => {
   async function answers(command: string): Promise<void> {
     await until('the terminal is there', async () => /127\.0\.0\.1:\d+>\s*$/.test(await terminalText(page)))
     await typeCommand(page, command)
-    await until('the reply is shown', async () => /OK\s+127\.0\.0\.1:\d+>\s*$/.test(await terminalText(page)))
+    await expect.poll(() => terminalText(page), { timeout: 25_000 }).toMatch(/OK\s+127\.0\.0\.1:\d+>\s*$/)
   }
 
   async function disconnect(): Promise<void> {

@@ -148,8 +148,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
     await page.locator('[data-testid=advice][data-matter=slots-uneven]').waitFor({ timeout: 30_000 })
     await picturesOf(page, 'deeds-advice')
     await page.getByTestId('advice-rebalance').click()
-    await page.getByTestId('change-start').click()
-    await until('all have their share', async () => (await slotCounts(ports)).every((count) => Math.abs(count - 16384 / 3) < 200), 30_000)
+    await carryOut(page)
+    expect((await slotCounts(ports)).toSorted()).toEqual([5461, 5461, 5462])
   })
 
   it('complained of nothing', () => {

@@ -79,6 +79,7 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
       await carryOut(id, async (count) => {
         if (id === 'overflow' && count === 4) await picturesOf(page, 'trial-overflow')
       })
+      await picturesOf(page, `trial-${id}-done`)
       await leave()
       // Nothing stays broken.
       for (const node of nodes.slice(1))

@@ -25,7 +25,8 @@ afterEach(async () => {
 
 /** Slot 3300, which the first primary of a cluster serves. */
 const KEY = 'b'
-const MODES = Object.keys(SANDBOX_MODES) as SandboxModeName[]
+/** Empty nodes take no keys until they are a cluster. */
+const MODES = (Object.keys(SANDBOX_MODES) as SandboxModeName[]).filter((mode) => mode !== 'empty')
 
 describe.each(['embedded', 'redis-server'] as const)('kept data of %s nodes', (engine) => {
   const isAbsent = engine === 'redis-server' && isMissing(engine, 'sandboxes of real servers')
