@@ -36,8 +36,6 @@ describe.skipIf(missing)('ways into a cluster', () => {
     page = (await workbench.visit(LARGE)).page
     nodes = await startCluster('slotscope', 3, 0)
     hidden = await startCluster('slotscope', 3, 0)
-    // On a busy machine the nodes would take each other for failed, and refuse the commands below.
-    for (const node of [...nodes, ...hidden]) await node.call('config', 'set', 'cluster-node-timeout', 15_000)
     const [first, deadPorts] = [await freePortRow(3), await freePorts(3)]
     relays = await Promise.all(hidden.map((node, i) => startRelay(node.port, first + i)))
     for (const [i, node] of hidden.entries()) {
@@ -198,7 +196,6 @@ describe.skipIf(missing)('ways into a cluster', () => {
   })
 
   it('a cluster in state fail opens as what it is', async () => {
-    for (const node of nodes) await node.call('config', 'set', 'cluster-node-timeout', 2000)
     await nodes[1]!.stop('SIGKILL')
     await until('the cluster is down', async () => (await nodes[0]!.text('cluster', 'info')).includes('cluster_state:fail'), 20_000)
     await openDialog()

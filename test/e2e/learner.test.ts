@@ -31,8 +31,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
   const picture = (name: string) => page.screenshot({ path: join(PICTURES, `${name}.png`) })
   const shows = (text: string | RegExp): Promise<string> =>
     until(`the terminal shows ${text}`, async () => {
-      // redis-cli tells how long a slow answer took.
-      const shown = (await terminalText(page)).replaceAll(/\n\([\d.]+s\)(?=\n)/g, '')
+      const shown = await terminalText(page)
       return (typeof text === 'string' ? shown.includes(text) : text.test(shown)) && shown
     }, 30_000)
   const inTerminal = () => page.evaluate(() => document.activeElement?.closest('.xterm') instanceof Element)

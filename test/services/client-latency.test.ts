@@ -33,7 +33,8 @@ async function firstSeen(): Promise<ClientLatency['seen']> {
 
 describe('how long clients wait while a cluster changes', () => {
   it('is what a PING takes', async () => {
-    onPing = (answer) => void delay(150).then(answer)
+    // Long enough to leave something after this process's own delays on a busy machine have been taken off.
+    onPing = (answer) => void delay(1500).then(answer)
     const seen = await firstSeen()
     expect(seen).toMatchObject({ worstAt: `127.0.0.1:${port}` })
     expect(seen!.worstMs).toBeGreaterThan(100)

@@ -31,8 +31,11 @@ export async function screenshot(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: join(SCREENSHOTS, `${name}.png`) })
 }
 
-/** The text a terminal shows, as a person reads it: trailing blanks and empty rows cut. */
+/** Like redis-cli, a terminal says how long a slow command took. On a busy machine, any command may be slow. */
+const TIME_TAKEN = /^\(\d+\.\d\ds\)$/
+
+/** The text a terminal shows, without trailing blanks, empty rows at the end, and times taken. */
 export async function terminalText(page: Page): Promise<string> {
   const rows = await page.locator('[data-testid=terminal]:visible .xterm-rows > div').allInnerTexts()
-  return rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd()).join('\n').trimEnd()
+  return rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd()).filter((row) => !TIME_TAKEN.test(row)).join('\n').trimEnd()
 }
