@@ -135,6 +135,14 @@ describe('a node that refuses the change of a slot', () => {
     expect(slotsOf(cluster)).toEqual({ atSource: SLOTS, atTarget: [], open: [] })
   })
 
+  it('closes neither a half-moved slot, whose keys clients must find at the target, nor the one that was refused', async () => {
+    const cluster = start()
+    cluster.open([2])
+    cluster.target.when(/SETSLOT 3 IMPORTING/, () => failed('ERR not now'))
+    await cluster.refusal(SLOTS)
+    expect(cluster.target.heard.filter((command) => command.endsWith('STABLE'))).toEqual(['CLUSTER SETSLOT 1 STABLE'])
+  })
+
   it.each(['IMPORTING', 'NODE'])('is named when it is the target that does not set %s', async (state) => {
     const cluster = start()
     cluster.target.when(new RegExp(`SETSLOT 3 ${state}`), () => failed('ERR not now'))

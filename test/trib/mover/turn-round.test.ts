@@ -43,6 +43,15 @@ describe.each([['Redis', undefined], ['Valkey', VALKEY]])('half-moved slots of %
     expect(seen).toEqual([false, false, true])
   })
 
+  it('are told again only where the target took a slot and did not open it', async () => {
+    const { cluster, turn } = start()
+    if (facts !== undefined) cluster.target.facts = facts
+    cluster.target.when(/SETSLOT 2 MIGRATING/, () => failed('ERR busy'))
+    await turn()
+    expect([...cluster.target.slots.migrating.keys()].sort()).toEqual(SLOTS)
+    expect(SLOTS.map((slot) => cluster.target.heard.filter((command) => command.includes(`SETSLOT ${slot} NODE`)).length)).toEqual([1, 2, 1])
+  })
+
   it('take a second word where the target refuses the first', async () => {
     const { cluster, turn } = start()
     if (facts !== undefined) cluster.target.facts = facts
