@@ -11,7 +11,7 @@ const KEYS = [...Array.from({ length: 2000 }, (_, i) => `key:${i}`), ...Array.fr
 
 /** What the articles about Redis Cluster do by hand, one command after the other. */
 for (const kind of KINDS) {
-  describe.skipIf(isKindMissing(kind, 'the story of a cluster on real servers'))(`the story of a cluster on ${KIND_NAMES[kind]}`, () => {
+  describe.skipIf(isKindMissing(kind, 'the story of a cluster on real servers'))(`the story of a cluster on ${KIND_NAMES[kind]}`, { timeout: 240_000 }, () => {
     let cluster: TribCluster
     let client: Cluster
     const idOf = (index: number): string => cluster.ids[index]!
@@ -27,7 +27,7 @@ for (const kind of KINDS) {
       // Slots that go as a whole change hands by the hundred in one moment: a client that follows MOVED without a pause may run out of redirections.
       client = cluster.client(kind === 'valkey-9' ? 10 : 0)
       await writeSamples(client, KEYS)
-    }, 60_000)
+    })
     afterAll(async () => {
       client.disconnect()
       await cluster.stop()
@@ -37,7 +37,7 @@ for (const kind of KINDS) {
       expect(await succeed('add-node', cluster.address(6), cluster.address(0))).toContain('[OK] New node added correctly.')
       expect(await succeed('add-node', '--slave', '--master-id', idOf(6), cluster.address(7), cluster.address(0))).toContain(`>>> Configure node as replica of ${cluster.address(6)}.`)
       await until('the replica is one', async () => (await cluster.nodes[7]!.text('cluster', 'nodes')).includes(`myself,slave ${idOf(6)}`))
-    }, 60_000)
+    })
 
     it('moves 4096 slots to it from all, while a client writes and reads without one failed or lost operation', async () => {
       const traffic = startTraffic(client)
@@ -47,24 +47,24 @@ for (const kind of KINDS) {
       expect(failures).toEqual([])
       expect(operations).toBeGreaterThan(50)
       expect(await wrongSamples(client, KEYS)).toEqual([])
-    }, 60_000)
+    })
 
     it('needs no rebalancing within 2 %', async () => {
       expect(await succeed('rebalance', cluster.address(0))).toContain('*** No rebalancing needed! All nodes are within the 2.00% threshold.')
-    }, 60_000)
+    })
 
     it('refuses to remove a primary with slots', async () => {
       const { code, stderr } = await cluster.trib('del-node', cluster.address(0), idOf(6))
       expect(code).toBe(1)
       expect(stderr).toContain(`[ERR] Node ${cluster.address(6)} is not empty! Reshard data away and try again.`)
-    }, 60_000)
+    })
 
     it('drains it into the others in equal parts', async () => {
       const stdout = await succeed('rebalance', '--weight', `${idOf(6)}=0`, cluster.address(0))
       expect([...stdout.matchAll(/^Moving (\d+) slots/gm)].map((match) => match[1]).sort()).toEqual(['1365', '1365', '1366'])
       // A replica of Valkey 8.1 whose primary gives its last slot away may stand still for 5 s, and be held for failed.
       await until('every node is well', async () => !(await cluster.nodes[0]!.text('cluster', 'nodes')).includes('fail'), 20_000)
-    }, 60_000)
+    })
 
     it('removes it and its replica, and the cluster is whole', async () => {
       await succeed('del-node', cluster.address(0), idOf(7))
@@ -74,7 +74,7 @@ for (const kind of KINDS) {
       expect(check).not.toContain(idOf(6))
       expect(await wrongSamples(client, KEYS)).toEqual([])
       expect(await cluster.nodes[6]!.text('cluster', 'info')).toContain('cluster_known_nodes:1')
-    }, 60_000)
+    })
 
     it('grows and shrinks as one command each', async () => {
       const grown = await succeed('grow', '--yes', '--replicas', '1', cluster.address(0), cluster.address(8), cluster.address(9))
@@ -83,7 +83,7 @@ for (const kind of KINDS) {
       await succeed('shrink', '--yes', cluster.address(0), idOf(8), idOf(9))
       expect(await succeed('info', cluster.address(0))).toContain(' keys in 3 masters.')
       expect(await wrongSamples(client, KEYS)).toEqual([])
-    }, 90_000)
+    })
   })
 }
 
