@@ -77,7 +77,8 @@ describe.skipIf(isMissing('redis-server', 'options of trib on real servers'))('o
     expect(between.reduce((sum, count) => sum + count)).toBe(total)
     expect(await succeed('check', cluster.address(0))).not.toContain('slots are open')
     await succeed(...resume![1]!.split(' '))
-    expect(await keyCounts()).toEqual([0, 0, total])
+    // The emptied source has become a replica of the target, and may have its keys by now.
+    expect([(await keyCounts())[2], await cluster.keyTotal()]).toEqual([total, total])
     await until('redis-cli agrees', async () => (await cluster.redisCliCheck()).code === 0)
   }, 90_000)
 })

@@ -69,7 +69,8 @@ describe.each(KINDS.filter((kind) => !isKindMissing(kind, 'nodes that are restar
   })
 
   it(`fix waits for a node of ${KIND_NAMES[kind]} that is restarted meanwhile: keys astray may be of its slots`, async () => {
-    cluster = await TribCluster.start(kind, { primaries: 3 })
+    // Nobody waits for a node that is marked as failed, and on a busy machine a restart takes seconds.
+    cluster = await TribCluster.start(kind, { primaries: 3, extra: ['--cluster-node-timeout', '15000'] })
     const [owner, holder, third] = cluster.nodes as [TestNode, TestNode, TestNode]
     const [ownerId, holderId] = cluster.ids as [string, string]
     await holder.call('cluster', 'setslot', keySlot(ASTRAY), 'importing', ownerId)

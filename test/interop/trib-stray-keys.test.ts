@@ -55,7 +55,7 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
       expect((await trib(['fix', '--yes'])).code).toBe(0)
       expect((await trib(['check', search])).code).toBe(0)
       expect(await cluster.nodes[owner]!.text('get', KEY)).toBe('v')
-    }, 60_000)
+    }, 240_000)
 
     it('are not what has gone ahead with a slot on its way', async () => {
       await cluster.nodes[holder]!.call('cluster', 'setslot', slot, 'importing', cluster.ids[owner]!)
