@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { fromPalette, pickUpFirstSlots, startPlan } from '../e2e/changing.ts'
 import { enlarge } from '../e2e/large-change.ts'
-import { connectTo, startSandbox, Workbench } from '../e2e/workbench.ts'
+import { startSandbox, Workbench } from '../e2e/workbench.ts'
 import { openPage } from '../support/browser.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { median } from './redis-benchmark.ts'
@@ -29,7 +29,7 @@ export async function change(): Promise<void> {
       ['what', 'measured', 'reach'],
       ['from Start a cluster to six nodes in the picture', `${(startMs / 1000).toFixed(1)} s`, '≤ 2 s'],
       ['from Add a shard to four even shards', `${(growthMs / 1000).toFixed(1)} s`, '≤ 60 s'],
-      ['all 16,384 slots of a sandbox to one primary, from the choice to the drawn plan', `${sandboxPlanMs.toFixed(0)} ms`, '≤ 1000 ms'],
+      ['one primary of a sandbox is to have all 16,384 slots, from the choice to the drawn plan', `${sandboxPlanMs.toFixed(0)} ms`, '≤ 1000 ms'],
       ['a made-up plan that moves all slots of 1,000 nodes, from its arrival until it is drawn', `${largePlanMs.toFixed(0)} ms`, '≤ 1000 ms'],
       ['dragging slots over the map of 1,000 nodes, frames a second', framesPerSecond.toFixed(0), '≥ 30'],
     ])
@@ -86,7 +86,9 @@ async function timeLargePlan({ browser, url }: Workbench): Promise<number> {
 async function dragAmongThousand(page: Page): Promise<number> {
   const cluster = await ToldCluster.start(1000, (await freePorts(1))[0]!)
   try {
-    await connectTo(page, cluster.seed.port)
+    await page.getByTestId('connect').first().click()
+    await page.locator('[name=address]').fill(`${cluster.seed.host}:${cluster.seed.port}`)
+    await page.getByTestId('connect-submit').click()
     await page.getByTestId('dense-graph').waitFor()
     await pickUpFirstSlots(page, 1000)
     const map = (await page.getByTestId('slot-map').boundingBox())!
