@@ -37,7 +37,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))('the 
 
   it('are typed again where the saved connection is opened without one', async () => {
     const [port] = await freePorts(1)
-    const server = startSlotscope(['node', '--port', String(port), '--requirepass', draft.password])
+    const server = startSlotscope(['node', '--port', String(port), '--save', '', '--requirepass', draft.password])
     try {
       app = await StoodInApp.start()
       await call(await app.page(), 'profile.save', { ...draft, port: port! })
@@ -51,6 +51,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))('the 
       await page.getByTestId('connect-dialog').locator('input[type=password]').first().fill(draft.password)
       await page.keyboard.press('Enter')
       await page.getByTestId('rail-connection').waitFor()
+      // The dialog saves the password after it has connected, and closes then.
+      await page.getByTestId('connect-dialog').waitFor({ state: 'detached' })
       expect(await keepingOf()).toBe('keychain')
     } finally {
       await server.stop()
