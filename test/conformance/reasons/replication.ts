@@ -11,4 +11,7 @@ export const replicationReasons: Reasons = {
     { check: 'replication child dies when parent is killed', why: NO_CHILD },
     { check: 'replica can handle EINTR if use diskless load', why: 'waits for the software watchdog, a timer signal that interrupts a blocked read: no read blocks the process here' },
   ],
+  'integration/replication-4': [
+    { check: 'Data divergence can happen under default conditions', why: 'wants a replica to go on after a command that it cannot apply: ours copies everything again, and names the command a second time as the reason' },
+  ],
 }
