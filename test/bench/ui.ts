@@ -56,7 +56,7 @@ export async function ui(): Promise<void> {
     const milliseconds = (value: number): string => `${value.toFixed(0)} ms`
     keepTable('ui', `the page in Chromium; ${NODES} nodes told to the explorer as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`, [
       ['what', 'measured', 'reach'],
-      ['everything loaded at start, gzipped', `${(startBytes() / 1024).toFixed(0)} KB`, '≤ 600 KB'],
+      ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`, '≤ 600 KB'],
       ['from the address to a window that can be used, median', milliseconds(median(interactive)), '≤ 1500 ms'],
       [`first picture of ${NODES} nodes, from pressing Connect to the painted graph, median`, milliseconds(median(firstPictures)), '≤ 1500 ms'],
       ['scripting for one update, graph', `${graph.toFixed(1)} ms`, '≤ 50 ms'],
@@ -72,13 +72,10 @@ export async function ui(): Promise<void> {
   }
 }
 
-/** What index.html names, and all that this in turn loads without being asked. */
-function startBytes(): number {
-  const page = readFileSync(join(RENDERER, 'index.html'), 'utf8')
-  const named = [...page.matchAll(/(?:src|href)="\.?\/?([^"]+\.(?:js|css|svg))"/g)].map((match) => match[1]!)
-  const onDemand = readdirSync(join(RENDERER, 'assets')).filter((file) => !named.some((name) => name.endsWith(file)))
-  if (onDemand.some((file) => file.endsWith('.css'))) throw new Error('a style sheet is loaded later: count it where it belongs')
-  return [page, ...named.map((name) => readFileSync(join(RENDERER, name)))].reduce((sum, content) => sum + gzipSync(content).length, 0)
+/** The page with all its scripts and style sheets, including those that it loads when they are first needed. */
+function pageBytes(): number {
+  const files = ['index.html', ...readdirSync(join(RENDERER, 'assets')).map((name) => join('assets', name))]
+  return files.reduce((sum, file) => sum + gzipSync(readFileSync(join(RENDERER, file))).length, 0)
 }
 
 async function open(browser: Browser, url: string): Promise<Page> {
