@@ -2,10 +2,8 @@ import { ClusterClient } from '../explorer/cluster-client.ts'
 import type { CommandTrace } from '../explorer/hop-trace.ts'
 import { storyOf } from '../explorer/hop-story.ts'
 import { NetworkPath } from '../explorer/connect/network-path.ts'
-import { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
 import { ClusterLink } from '../terminal/cluster-link.ts'
 import { NodeLink } from '../terminal/node-link.ts'
-import { SentinelLink } from '../terminal/sentinel-link.ts'
 import type { Screen } from '../terminal/conversation.ts'
 import type { TribAccess } from '../trib/api.ts'
 import type { TerminalLink } from '../terminal/terminal-link.ts'
@@ -16,10 +14,11 @@ import { readTlsSettings } from '../explorer/connect/tls-files.ts'
  * The connection that the options ask for: to one node, with -c through a client that follows redirects, or with --sentinel to whoever
  * is the primary.
  */
-export function openLink(options: CliOptions, screen: Screen): TerminalLink {
+export async function openLink(options: CliOptions, screen: Screen): Promise<TerminalLink> {
   const link = nodeOrClusterLink(options, screen)
   if (options.sentinel === undefined) return link
   const { credentials, tls } = linkAccess(options)
+  const [{ SentinelLink }, { PrimaryFinder }] = await Promise.all([import('../terminal/sentinel-link.ts'), import('../explorer/sentinel/primary-finder.ts')])
   const sentinels = [{ host: options.host, port: options.port }]
   return new SentinelLink(link, new PrimaryFinder({ name: options.sentinel, sentinels, credentials, path: new NetworkPath({ seeds: sentinels, tls }) }))
 }
@@ -27,9 +26,9 @@ export function openLink(options: CliOptions, screen: Screen): TerminalLink {
 /** With --trace every hop is printed to standard error, so that standard output holds only replies. */
 function nodeOrClusterLink(options: CliOptions, screen: Screen): TerminalLink {
   const address = { host: options.socketPath ?? options.host, port: options.port }
-  const { credentials, tls } = linkAccess(options)
-  if (!options.cluster && !options.trace) return new NodeLink({ address, credentials, tls, protocol: options.protocol })
-  const client = new ClusterClient({ seed: address, credentials, tls, mode: options.cluster ? 'follow' : 'direct', protocol: options.protocol === 2 ? 2 : 3 })
+  const access = { ...linkAccess(options), connectTimeoutMs: options.connectTimeoutMs, followForeignHosts: options.allowsForeignHosts }
+  if (!options.cluster && !options.trace) return new NodeLink({ address, ...access, protocol: options.protocol })
+  const client = new ClusterClient({ seed: address, ...access, isUntraced: !options.trace && (options.command.length > 0 || options.tool !== undefined), mode: options.cluster ? 'follow' : 'direct', protocol: options.protocol === 2 ? 2 : 3 })
   const onTrace = options.trace ? (trace: CommandTrace): void => screen.problem(`${storyOf(trace).join('\n')}\n`) : undefined
   return new ClusterLink({ client, onTrace })
 }

@@ -1,14 +1,13 @@
 import { bytesFromText } from '../engine/text.ts'
 import type { Bytes } from '../engine/bytes.ts'
 import { splitInlineArguments } from '../engine/resp/inline.ts'
-import type { Conversation } from '../terminal/conversation.ts'
 import { readSeveral } from '../terminal/line-command.ts'
-import type { LineRunner } from '../terminal/line-runner.ts'
 import type { CliOptions } from './cli-options.ts'
+import type { CliParts } from './cli-parts.ts'
 import type { CliIo } from './io.ts'
 
 /** An argument that cannot be used. redis-cli prints some of these messages to standard output. */
-class BadArgument extends Error {
+export class BadArgument extends Error {
   override readonly name = 'BadArgument'
   readonly stream: 'stdout' | 'stderr'
 
@@ -19,15 +18,8 @@ class BadArgument extends Error {
 }
 
 /** Runs the command given on the command line, including `:masters PING`. Exit codes are redis-cli's (noninteractive in redis-cli.c). */
-export async function runOnce(conversation: Conversation, runner: LineRunner, options: CliOptions, io: CliIo): Promise<number> {
-  let args: Bytes[]
-  try {
-    args = await commandArguments(options, io)
-  } catch (error) {
-    if (!(error instanceof BadArgument)) throw error
-    io[error.stream].write(`${error.message}\n`)
-    return 1
-  }
+export async function runOnce({ conversation, runner, options, io }: CliParts): Promise<number> {
+  const args = await commandArguments(options, io)
   const several = readSeveral(args)
   if (several !== undefined) {
     await runner.run(several)
@@ -36,7 +28,8 @@ export async function runOnce(conversation: Conversation, runner: LineRunner, op
   return (await conversation.issue(args, options.repeat, options.intervalMs)) ? 0 : 1
 }
 
-async function commandArguments(options: CliOptions, io: CliIo): Promise<Bytes[]> {
+/** The command with what -x, -X and --quoted-input make of it. @throws BadArgument */
+export async function commandArguments(options: CliOptions, io: CliIo): Promise<Bytes[]> {
   const args = options.command.map(bytesFromText).map((argument) => (options.quotedInput ? unquoted(argument) : argument))
   if (options.lastArgumentFromStdin) return [...args, await readAll(io)]
   if (options.tagFromStdin === undefined) return args

@@ -1,9 +1,13 @@
+import { resolve } from 'node:path'
 import { asciiLower } from '../engine/ascii.ts'
 import { bareHost } from '../explorer/connect/typed-address.ts'
+import { passwordOfEnvironment } from '../explorer/credentials.ts'
+import { BadOption, type OptionRow, readOption, rowNamed } from '../terminal/option-table.ts'
 import type { OutputMode } from '../terminal/reply-format.ts'
+import { defaultToolOptions, LONGEST_SECONDS, TOOL_OPTIONS, type ToolOptions } from '../terminal/tools/tool-options.ts'
 
 /** The options of `slotscope cli`: redis-cli's, and some of our own. */
-export interface CliOptions {
+export interface CliOptions extends ToolOptions {
   host: string
   port: number
   socketPath: string | undefined
@@ -17,7 +21,6 @@ export interface CliOptions {
   db: number
   protocol: 2 | 3 | '3-if-possible'
   repeat: number
-  intervalMs: number
   lastArgumentFromStdin: boolean
   tagFromStdin: string | undefined
   /** undefined: standard on a terminal, raw elsewhere. */
@@ -29,10 +32,15 @@ export interface CliOptions {
   showPushes: boolean | undefined
   trace: boolean
   tls: boolean
-  tlsFiles: { caFile?: string; certFile?: string; keyFile?: string }
+  tlsFiles: { caFile?: string; certFile?: string; keyFile?: string; caFolder?: string; ciphers?: string; cipherSuites?: string }
   servername: string | undefined
   insecure: boolean
-  command: string[]
+  connectTimeoutMs: number | undefined
+  addressOrder: 'ipv4first' | 'ipv6first' | undefined
+  allowsForeignHosts: boolean
+  pipelines: boolean
+  /** The word after --cluster. `command` then has its operands and options. */
+  tribSubcommand: string | undefined
 }
 
 /** The result of parsing: options, a refusal (print it to standard error and exit with 1), or help or version to print. */
@@ -44,127 +52,161 @@ export type ParsedCliOptions =
 const DEFAULT_PORT = 6379
 const DEFAULT_SENTINEL_PORT = 26379
 
-type Setter = (options: CliOptions, value: string) => string | void
+export const CONNECTION_OPTIONS: readonly OptionRow<CliOptions>[] = [
+  ['-h <hostname>', 'Server hostname (default: 127.0.0.1).', (o, value) => { o.host = bareHost(value) }],
+  ['-p <port>', 'Server port (default: 6379).', setPort],
+  ['-s <socket>', 'Server socket (overrides hostname and port).', (o, value) => { o.socketPath = resolve(value) }],
+  ['-u <uri>', 'redis://[[user:]password@]host[:port][/db] or valkey://; rediss:// or valkeys:// for TLS.', setUri],
+  ['-t <seconds>', 'How long connecting may take (default: 5; 0: no limit).', setConnectTimeout],
+  ['-4', 'Try the IPv4 addresses of a hostname first.', (o) => { o.addressOrder = 'ipv4first' }],
+  ['-6', 'Try its IPv6 addresses first.', (o) => { o.addressOrder = 'ipv6first' }],
+  ['-a, --pass <password>', 'Password. The environment variable REDISCLI_AUTH or VALKEYCLI_AUTH is safer.', (o, value) => { o.password = value }],
+  ['--user <username>', 'ACL user. Needs a password.', (o, value) => { o.username = value }],
+  ['--askpass', 'Ask for the password without showing it.', (o) => { o.askPassword = true }],
+  ['--no-auth-warning', 'Do not warn about a password on the command line.', (o) => { o.warnAboutPassword = false }],
+  ['-n <db>', 'Database number.', (o, value) => { o.db = integer(value) }],
+  ['-2', 'Speak RESP2.', (o) => { o.protocol = 2 }],
+  ['-3', 'Speak RESP3.', (o) => { o.protocol = 3 }],
+  ['-c', 'Cluster mode: follow MOVED and ASK.', (o) => { o.cluster = true }],
+  ['--allow-foreign-hosts', 'Let a cluster on this machine lead to other machines, such as containers.', (o) => { o.allowsForeignHosts = true }],
+  ['--sentinel <name>', "Talk to the primary of this name, also after a failover. -h and -p are a sentinel's (default port: 26379).", (o, value) => { o.sentinel = value }],
+  ['--tls', 'Connect with TLS.', (o) => { o.tls = true }],
+  ['--sni <host>', 'Server name to ask for and verify.', (o, value) => { o.servername = value }],
+  ['--cacert <file>', 'CA certificates to trust.', (o, value) => { o.tlsFiles.caFile = value }],
+  ['--cacertdir <folder>', 'A folder of them.', (o, value) => { o.tlsFiles.caFolder = value }],
+  ['--cert <file>', 'Client certificate.', (o, value) => { o.tlsFiles.certFile = value }],
+  ['--key <file>', 'Its private key.', (o, value) => { o.tlsFiles.keyFile = value }],
+  ['--insecure', 'Accept any certificate.', (o) => { o.insecure = true }],
+  ['--tls-ciphers <list>', 'Ciphers for TLS 1.2, separated by colons.', (o, value) => { o.tlsFiles.ciphers = value }],
+  ['--tls-ciphersuites <list>', 'The same for TLS 1.3.', (o, value) => { o.tlsFiles.cipherSuites = value }],
+  ['--mptcp', 'Accepted for valkey-cli; the connection is plain TCP.', () => undefined]
+]
 
-const FLAGS: ReadonlyMap<string, (options: CliOptions) => void> = new Map<string, (options: CliOptions) => void>([
-  ['-c', (o) => { o.cluster = true }],
-  ['-x', (o) => { o.lastArgumentFromStdin = true }],
-  ['-e', (o) => { o.errorExitCode = true }],
-  ['-2', (o) => { o.protocol = 2 }],
-  ['-3', (o) => { o.protocol = 3 }],
-  ['--raw', (o) => { o.mode = 'raw' }],
-  ['--no-raw', (o) => { o.mode = 'standard' }],
-  ['--csv', (o) => { o.mode = 'csv' }],
-  ['--json', (o) => { o.mode = 'json' }],
-  ['--quoted-json', (o) => { o.mode = 'quoted-json' }],
-  ['--table', (o) => { o.mode = 'table' }],
-  ['--quoted-input', (o) => { o.quotedInput = true }],
-  ['--askpass', (o) => { o.askPassword = true }],
-  ['--no-auth-warning', (o) => { o.warnAboutPassword = false }],
-  ['--tls', (o) => { o.tls = true }],
-  ['--insecure', (o) => { o.insecure = true }],
-  ['--trace', (o) => { o.trace = true }]
-])
+export const COMMAND_OPTIONS: readonly OptionRow<CliOptions>[] = [
+  ['-r <repeat>', 'Run the command N times (-1: for ever), -i seconds apart.', (o, value) => { o.repeat = integer(value) }],
+  ['-x', 'Read the last argument from standard input.', (o) => { o.lastArgumentFromStdin = true }],
+  ['-X <tag>', 'Replace the argument <tag> with standard input.', (o, value) => { o.tagFromStdin = value }],
+  ['--quoted-input', 'Arguments are quoted strings with escapes.', (o) => { o.quotedInput = true }],
+  ['-e', 'Exit with 1 when the reply is an error.', (o) => { o.errorExitCode = true }],
+  ['--no-pipeline', 'Send each line of standard input only when the one before is answered.', (o) => { o.pipelines = false }],
+  ['--trace', 'Print every hop of each command: the node, its reply and the time it took.', (o) => { o.trace = true }],
+  ['--raw', 'Raw replies (default in a pipe).', (o) => { o.mode = 'raw' }],
+  ['--no-raw', 'Formatted replies (default on a terminal).', (o) => { o.mode = 'standard' }],
+  ['--csv', 'Replies as CSV.', (o) => { o.mode = 'csv' }],
+  ['--json', 'Replies as JSON.', (o) => { o.mode = 'json' }],
+  ['--quoted-json', 'Replies as JSON in ASCII.', (o) => { o.mode = 'quoted-json' }],
+  ['--table', 'Replies as tables.', (o) => { o.mode = 'table' }],
+  ['-d <delimiter>', 'Between the elements of a raw reply (default: newline).', (o, value) => { o.elementDelimiter = value }],
+  ['-D <delimiter>', 'After each raw reply (default: newline).', (o, value) => { o.replyDelimiter = value }],
+  ['--show-pushes <yn>', 'Print RESP3 pushes (default: on a terminal).', setPushes],
+  ['--cluster <subcommand>', 'Run slotscope trib; --cluster help lists the subcommands.', (o, value) => { o.tribSubcommand = value }],
+  ['--verbose', 'Accepted for redis-cli; trib always tells what it does.', () => undefined]
+]
 
-const VALUES: ReadonlyMap<string, Setter> = new Map<string, Setter>([
-  ['-h', (o, value) => { o.host = bareHost(value) }],
-  ['-p', (o, value) => setPort(o, value)],
-  ['-s', (o, value) => { o.socketPath = value }],
-  ['-a', (o, value) => { o.password = value }],
-  ['--pass', (o, value) => { o.password = value }],
-  ['--user', (o, value) => { o.username = value }],
-  ['-u', (o, value) => setUri(o, value)],
-  ['-n', (o, value) => { o.db = integer(value) }],
-  ['-r', (o, value) => { o.repeat = integer(value) }],
-  ['-i', (o, value) => { o.intervalMs = (Number.parseFloat(value) || 0) * 1000 }],
-  ['-X', (o, value) => { o.tagFromStdin = value }],
-  ['-d', (o, value) => { o.elementDelimiter = value }],
-  ['-D', (o, value) => { o.replyDelimiter = value }],
-  ['--cacert', (o, value) => { o.tlsFiles.caFile = value }],
-  ['--cert', (o, value) => { o.tlsFiles.certFile = value }],
-  ['--key', (o, value) => { o.tlsFiles.keyFile = value }],
-  ['--sentinel', (o, value) => { o.sentinel = value }],
-  ['--sni', (o, value) => { o.servername = value }],
-  ['--show-pushes', (o, value) => setPushes(o, value)]
-])
+const ALL_OPTIONS = [...CONNECTION_OPTIONS, ...COMMAND_OPTIONS, ...TOOL_OPTIONS]
+/** Among the words of --cluster, all others are trib's. */
+const BESIDE_TRIB = [...CONNECTION_OPTIONS, ...COMMAND_OPTIONS]
+
+type Environment = Readonly<Record<string, string | undefined>>
 
 /**
  * Parses arguments as redis-cli does (parseOptions in redis-cli.c): options come first, and the first word that is not an option
- * starts the command.
+ * starts the command. With --cluster, options may stand anywhere.
  */
-export function parseCliOptions(argv: readonly string[], env: Readonly<Record<string, string | undefined>>): ParsedCliOptions {
+export function parseCliOptions(argv: readonly string[], env: Environment): ParsedCliOptions {
   const options = defaults()
-  let at = 0
-  for (; at < argv.length; at++) {
-    const word = argv[at]!
-    const isLast = at === argv.length - 1
-    if (word === '--help' || (word === '-h' && isLast)) return { kind: 'help' }
-    if (word === '--version' || word === '-v') return { kind: 'version' }
-    const flag = FLAGS.get(word)
-    const setter = isLast ? undefined : VALUES.get(word)
-    if (flag === undefined && setter === undefined) {
-      if (word.startsWith('-')) return { kind: 'refused', message: `Unrecognized option or bad number of args for: '${word}'` }
-      break
+  const given: string[] = []
+  try {
+    for (let at = 0; at < argv.length; ) {
+      const word = argv[at]!
+      if (word === '--help' || (word === '-h' && at === argv.length - 1)) return { kind: 'help' }
+      if (word === '--version' || word === '-v') return { kind: 'version' }
+      if (isForTrib(options, argv, at)) options.command.push(argv[at++]!)
+      else if (word.startsWith('-')) {
+        given.push(word)
+        at = readOption(ALL_OPTIONS, options, argv, at)
+      } else {
+        options.command = argv.slice(at)
+        break
+      }
     }
-    flag?.(options)
-    const message = setter?.(options, argv[++at]!)
-    if (typeof message === 'string') return { kind: 'refused', message }
+    refuseConflicts(options, given)
+  } catch (error) {
+    if (error instanceof BadOption) return { kind: 'refused', message: error.message }
+    throw error
   }
-  options.command = argv.slice(at)
-  return checked(options, argv.slice(0, at), env)
+  return { kind: 'options', options: completed(options, given, env) }
+}
+
+function isForTrib({ tribSubcommand, command }: CliOptions, argv: readonly string[], at: number): boolean {
+  const word = argv[at]!
+  // In `call … LRANGE key 0 -2`, the last word is a number.
+  if (rowNamed(BESIDE_TRIB, word) !== undefined) return tribSubcommand === 'call' && command.length > 1 && /^-\d/.test(word)
+  return tribSubcommand !== undefined || command.length > 0 || (word.startsWith('--cluster-') && argv.includes('--cluster', at))
 }
 
 function defaults(): CliOptions {
   return {
+    ...defaultToolOptions(),
     host: '127.0.0.1', port: DEFAULT_PORT, socketPath: undefined, cluster: false, sentinel: undefined, username: undefined, password: undefined, askPassword: false,
-    warnAboutPassword: true, db: 0, protocol: 2, repeat: 1, intervalMs: 0, lastArgumentFromStdin: false, tagFromStdin: undefined,
+    warnAboutPassword: true, db: 0, protocol: 2, repeat: 1, lastArgumentFromStdin: false, tagFromStdin: undefined,
     mode: undefined, elementDelimiter: '\n', replyDelimiter: '\n', quotedInput: false, errorExitCode: false, showPushes: undefined,
-    trace: false, tls: false, tlsFiles: {}, servername: undefined, insecure: false, command: []
+    trace: false, tls: false, tlsFiles: {}, servername: undefined, insecure: false,
+    connectTimeoutMs: undefined, addressOrder: undefined, allowsForeignHosts: false, pipelines: true, tribSubcommand: undefined
   }
 }
 
-function checked(options: CliOptions, given: readonly string[], env: Readonly<Record<string, string | undefined>>): ParsedCliOptions {
-  if (options.socketPath !== undefined && options.cluster) return { kind: 'refused', message: 'Options -c and -s are mutually exclusive.' }
-  if (options.sentinel !== undefined && (options.cluster || options.socketPath !== undefined)) return { kind: 'refused', message: `Options --sentinel and ${options.cluster ? '-c' : '-s'} are mutually exclusive.` }
-  if (options.sentinel !== undefined && options.port === DEFAULT_PORT && !given.some((word) => word === '-p' || word === '-u')) options.port = DEFAULT_SENTINEL_PORT
-  if (given.includes('-2') && given.includes('-3')) return { kind: 'refused', message: 'Options -2 and -3 are mutually exclusive.' }
-  if (options.lastArgumentFromStdin && options.tagFromStdin !== undefined) return { kind: 'refused', message: 'Options -x and -X are mutually exclusive.' }
+const CONFLICTS = [['-c', '-s'], ['--sentinel', '-c'], ['--sentinel', '-s'], ['-2', '-3'], ['-x', '-X'], ['-4', '-6'], ['--functions-rdb', '--rdb']]
+
+function refuseConflicts(options: CliOptions, given: readonly string[]): void {
+  const conflict = CONFLICTS.find((pair) => pair.every((word) => given.includes(word)))
+  if (conflict !== undefined) throw new BadOption(`Options ${conflict.join(' and ')} are mutually exclusive.`)
+  if (options.debugging !== undefined && options.tool !== 'eval') throw new BadOption('Options --ldb and --ldb-sync-mode require --eval.')
+}
+
+/** Adds what follows from the options that were given. */
+function completed(options: CliOptions, given: readonly string[], env: Environment): CliOptions {
+  if (options.sentinel !== undefined && !given.some((word) => word === '-p' || word === '-u')) options.port = DEFAULT_SENTINEL_PORT
   const json = options.mode === 'json' || options.mode === 'quoted-json'
   if (json && options.protocol === 2 && !given.includes('-2')) options.protocol = '3-if-possible'
+  options.cluster ||= options.tool === 'eval' && !options.thisNodeOnly && options.sentinel === undefined
   options.warnAboutPassword &&= options.password !== undefined
-  options.password ??= env['REDISCLI_AUTH']
-  return { kind: 'options', options }
+  options.password ??= passwordOfEnvironment(env)
+  return options
 }
 
-function setPort(options: CliOptions, value: string): string | undefined {
+function setConnectTimeout(options: CliOptions, value: string): void {
+  if (!/^\d*\.?\d+$/.test(value)) throw new BadOption('Invalid connection timeout for -t.')
+  options.connectTimeoutMs = Math.min(Number(value) || Infinity, LONGEST_SECONDS) * 1000
+}
+
+function setPort(options: CliOptions, value: string): void {
   const port = /^\d{1,5}$/.test(value) ? Number(value) : 0
-  if (port < 1 || port > 65535) return `Invalid server port: '${value}'`
+  if (port < 1 || port > 65535) throw new BadOption(`Invalid server port: '${value}'`)
   options.port = port
-  return undefined
 }
 
-function setPushes(options: CliOptions, value: string): string | undefined {
+function setPushes(options: CliOptions, value: string): void {
   const first = asciiLower(value.slice(0, 1))
-  if (first !== 'y' && first !== 'n') return `Unknown --show-pushes value '${value}' (valid: '[y]es', '[n]o')`
+  if (first !== 'y' && first !== 'n') throw new BadOption(`Unknown --show-pushes value '${value}' (valid: '[y]es', '[n]o')`)
   options.showPushes = first === 'y'
-  return undefined
 }
 
 /** `redis://[[user:]password@]host[:port][/db]`, `rediss://` for TLS (cli_common.c, parseRedisUri). */
-function setUri(options: CliOptions, value: string): string | undefined {
-  const parts = /^(rediss?):\/\/(?:(?:([^:@]*):)?([^@]*)@)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?(?:\/(\d*))?$/i.exec(value)
-  if (parts === null) return /^rediss?:\/\//i.test(value) ? 'Invalid URI' : 'Invalid URI scheme'
+function setUri(options: CliOptions, value: string): void {
+  const parts = /^(rediss?|valkeys?):\/\/(?:(?:([^:@]*):)?([^@]*)@)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?(?:\/(\d*))?$/i.exec(value)
+  if (parts === null) throw new BadOption(/^(rediss?|valkeys?):\/\//i.test(value) ? 'Invalid URI' : 'Invalid URI scheme')
   const [, scheme, username, password, host, port, db] = parts
-  options.tls ||= asciiLower(scheme!) === 'rediss'
+  options.tls ||= ['rediss', 'valkeys'].includes(asciiLower(scheme!))
   try {
     if (username !== undefined && username !== '') options.username = decodeURIComponent(username)
     if (password !== undefined) options.password = decodeURIComponent(password)
   } catch {
-    return 'Illegal character in URI encoding'
+    throw new BadOption('Illegal character in URI encoding')
   }
   if (host !== '') options.host = bareHost(host!)
   if (db !== undefined && db !== '') options.db = Number(db)
-  return port === undefined ? undefined : setPort(options, port)
+  if (port !== undefined) setPort(options, port)
 }
 
 /** Like atoi: reads the leading digits, 0 if there are none. */

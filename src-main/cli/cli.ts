@@ -1,21 +1,18 @@
+import { setDefaultResultOrder } from 'node:dns'
 import { bytesFromText } from '../engine/text.ts'
+import { UnreadableFile } from '../explorer/connect/tls-files.ts'
 import { Conversation } from '../terminal/conversation.ts'
 import { LineRunner } from '../terminal/line-runner.ts'
-import type { Screen } from '../terminal/conversation.ts'
-import type { TerminalLink } from '../terminal/terminal-link.ts'
 import type { ReplyFormat } from '../terminal/reply-format.ts'
-import { CLI_HELP } from './cli-help.ts'
+import type { TribRunner } from '../terminal/trib-dialog.ts'
 import { linkAccess, openLink } from './cli-link.ts'
-import { parseCliOptions } from './cli-options.ts'
-import type { CliOptions } from './cli-options.ts'
-import { askPassword, interactiveSession } from './cli-interactive.ts'
-import { runPiped } from './cli-piped.ts'
-import { runOnce } from './cli-once.ts'
+import { BadArgument, runOnce } from './cli-once.ts'
+import { type CliOptions, parseCliOptions } from './cli-options.ts'
 import { cliScreen } from './cli-screen.ts'
-import { UnreadableFile } from '../explorer/connect/tls-files.ts'
 import type { CliIo } from './io.ts'
-import { promptTrib } from './trib-prompt.ts'
 import { versionLine } from './version.ts'
+
+/* Scripts call this thousands of times for one command each. Whatever a single command doesn't need is loaded where it is used. */
 
 /**
  * `slotscope cli`: works like redis-cli, interactively on a terminal, with one command, or with commands from a pipe.
@@ -25,7 +22,7 @@ export async function cliCommand(argv: string[], io: CliIo): Promise<number> {
   const parsed = parseCliOptions(argv, io.env)
   switch (parsed.kind) {
     case 'help':
-      io.stdout.write(CLI_HELP)
+      io.stdout.write((await import('./cli-help.ts')).CLI_HELP)
       return 0
     case 'version':
       io.stdout.write(`${versionLine()}\n`)
@@ -34,7 +31,11 @@ export async function cliCommand(argv: string[], io: CliIo): Promise<number> {
       io.stderr.write(`${parsed.message}\n`)
       return 1
     case 'options':
-      return run(parsed.options, io)
+      return run(parsed.options, io).catch((error: unknown) => {
+        if (!(error instanceof UnreadableFile || error instanceof BadArgument)) throw error
+        io[error instanceof BadArgument ? error.stream : 'stderr'].write(`${error.message}\n`)
+        return 1
+      })
   }
 }
 
@@ -42,35 +43,28 @@ async function run(options: CliOptions, io: CliIo): Promise<number> {
   if (options.warnAboutPassword) {
     io.stderr.write("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n")
   }
-  if (options.askPassword) options.password = await askPassword(io, 'Please input password: ')
+  if (options.askPassword) options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
+  if (options.addressOrder !== undefined) setDefaultResultOrder(options.addressOrder)
+  if (options.tribSubcommand !== undefined) return (await import('./cli-cluster.ts')).runClusterManager(options.tribSubcommand, options, io)
   const format = replyFormat(options, io)
-  const fromPipe = options.command.length === 0 && io.stdin.isTTY !== true
   const screen = cliScreen(io)
-  const link = linkOrMessage(options, screen)
-  if (typeof link === 'string') {
-    io.stderr.write(`${link}\n`)
-    return 1
-  }
-  const trib = promptTrib(linkAccess(options), io.env)
-  if (options.command.length === 0 && !fromPipe) return interactiveSession({ options, io, link, format, trib })
+  const link = await openLink(options, screen)
+  const readsLines = options.command.length === 0 && options.tool === undefined
+  if (readsLines && io.stdin.isTTY === true) return (await import('./cli-interactive.ts')).interactiveSession({ options, io, link, format })
   const conversation = new Conversation({
-    link, screen, format, interactive: fromPipe, cluster: options.cluster, explain: io.isTty, db: options.db,
-    failOnError: options.errorExitCode && !fromPipe, showPushes: options.showPushes ?? io.isTty
+    link, screen, format, interactive: readsLines, cluster: options.cluster, explain: io.isTty, db: options.db,
+    failOnError: options.errorExitCode && !readsLines, showPushes: options.showPushes ?? io.isTty
   })
-  const runner = new LineRunner({ conversation, link, screen, reader: {}, trib })
+  const trib: TribRunner = async (args, dialog) => {
+    const [{ promptTrib }, { seeded }] = await Promise.all([import('./trib-prompt.ts'), import('../terminal/trib-line.ts')])
+    return seeded(promptTrib(linkAccess(options), io.env), link)(args, dialog)
+  }
+  const parts = { options, io, link, screen, conversation, runner: new LineRunner({ conversation, link, screen, reader: {}, trib }) }
   try {
-    return fromPipe ? await runPiped(conversation, runner, io) : await runOnce(conversation, runner, options, io)
+    if (options.tool !== undefined) return await (await import('./cli-tool.ts')).runShellTool(options.tool, parts)
+    return readsLines ? await (await import('./cli-piped.ts')).runPiped(parts) : await runOnce(parts)
   } finally {
     link.close()
-  }
-}
-
-function linkOrMessage(options: CliOptions, screen: Screen): TerminalLink | string {
-  try {
-    return openLink(options, screen)
-  } catch (error) {
-    if (error instanceof UnreadableFile) return error.message
-    throw error
   }
 }
 

@@ -1,7 +1,7 @@
 import { asciiLower } from '../engine/ascii.ts'
+import { nearestWord } from '../explorer/suggestion.ts'
 import { overview } from './help.ts'
 import type { CliCommand, CliIo } from './io.ts'
-import { nearestWord } from './suggestion.ts'
 import { versionLine } from './version.ts'
 
 /** Each subcommand is loaded only when it is used, so that `slotscope node` starts as fast as a server. */
@@ -13,7 +13,8 @@ const SUBCOMMANDS: ReadonlyMap<string, () => Promise<CliCommand>> = new Map<stri
   ['trib', async () => (await import('./trib.ts')).tribCommand],
   ['slot', async () => (await import('./slot.ts')).slotCommand],
   ['trace', async () => (await import('./trace.ts')).traceCommand],
-  ['cli', async () => (await import('./cli.ts')).cliCommand]
+  ['cli', async () => (await import('./cli.ts')).cliCommand],
+  ['completion', async () => async (argv, io) => (await import('./completion.ts')).completionCommand(argv, io, runSlotscope)]
 ])
 
 const openDesktop = async (): Promise<CliCommand> => (await import('./desktop.ts')).desktopCommand
@@ -25,6 +26,7 @@ const openDesktop = async (): Promise<CliCommand> => (await import('./desktop.ts
 export async function runSlotscope(argv: readonly string[], io: CliIo): Promise<number> {
   const [first, ...rest] = argv
   if (first === undefined) return (await openDesktop())([], io)
+  if (first === 'help' && rest.length > 0) return (await import('./help-command.ts')).helpCommand(rest, io, runSlotscope)
   if (first === '--help' || first === '-h' || first === 'help') return say(io, overview())
   if (first === '--version' || first === '-v' || first === 'version') return say(io, `${versionLine()}\n`)
   if (first.startsWith('-')) return (await openDesktop())([...argv], io)

@@ -15,7 +15,8 @@ export const SUBCOMMAND_HELP: ReadonlyMap<string, SubcommandHelp> = new Map([
   ['trib', { usage: 'trib create|check|info|... [host:port ...]', summary: 'create, check and manage a cluster, like redis-trib' }],
   ['cli', { usage: 'cli [-c] [-h HOST] [-p PORT] [--trace] [command ...]', summary: 'work like redis-cli: at a prompt, with one command or from a pipe' }],
   ['slot', { usage: 'slot KEY... [-h HOST -p PORT] [--json]', summary: 'show the hash slot, hash tag and owner of keys' }],
-  ['trace', { usage: 'trace [-h HOST -p PORT] [--json] [command ...]', summary: 'follow the redirects of a command, hop by hop' }]
+  ['trace', { usage: 'trace [-h HOST -p PORT] [--json] [command ...]', summary: 'follow the redirects of a command, hop by hop' }],
+  ['completion', { usage: 'completion bash|zsh|fish', summary: 'print a script that lets Tab complete subcommands and options' }]
 ])
 
 /** The overview `slotscope --help` prints. */
@@ -29,6 +30,8 @@ export function overview(): string {
     '        open the workbench; where no window can open, serve it to a browser instead',
     ...rows,
     '',
+    '  slotscope help WORD',
+    '        explain a subcommand, such as sandbox or reshard; --man prints all of them as a manual page',
     '  slotscope --help | --version',
     '',
     'Exit codes: 0 done, 1 refused or failed, 2 wrong usage.',

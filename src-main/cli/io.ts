@@ -15,7 +15,13 @@ export type CliCommand = (argv: string[], io: CliIo) => Promise<number>
 
 /** The streams of this process. */
 export function processIo(): CliIo {
-  return { stdin: process.stdin, stdout: process.stdout, stderr: process.stderr, env: process.env, isTty: process.stdout.isTTY === true }
+  return {
+    // Node opens it at the first use, which most commands can spare.
+    get stdin() {
+      return process.stdin
+    },
+    stdout: process.stdout, stderr: process.stderr, env: process.env, isTty: process.stdout.isTTY === true
+  }
 }
 
 /** Colours are used only on a terminal, and not if NO_COLOR is set (https://no-color.org). */

@@ -4,6 +4,7 @@ import { bareHost } from '../explorer/connect/typed-address.ts'
 import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { quietProgram } from './arguments.ts'
+import { passwordOfEnvironment } from '../explorer/credentials.ts'
 import type { CliIo } from './io.ts'
 import { readTlsSettings, UnreadableFile } from '../explorer/connect/tls-files.ts'
 import { unusedUserAdvice } from '../trib/command-line/arguments.ts'
@@ -64,6 +65,6 @@ export function namedTarget({ host, port }: TargetOptions): NodeAddress | undefi
 }
 
 export function targetCredentials({ user, pass }: TargetOptions, io: CliIo): Credentials | undefined {
-  const password = pass ?? (io.env['REDISCLI_AUTH'] || undefined)
+  const password = pass ?? (passwordOfEnvironment(io.env) || undefined)
   return password === undefined ? undefined : { username: user, password }
 }

@@ -1,15 +1,15 @@
-import { restartMember } from '../sandbox/restart-member.ts'
+import type { RestartNode, TribAccess } from '../trib/api.ts'
 import { runTrib } from '../trib/command-line/run.ts'
-import { askPassword } from './cli-interactive.ts'
 import type { CliIo } from './io.ts'
 import { processConsole } from './trib-console.ts'
 
+const restartNode: RestartNode = async (...args) => (await import('../sandbox/restart-member.ts')).restartMember(...args)
+
 /** `slotscope trib SUBCOMMAND …`: redis-trib's subcommands and syntax. `--json` prints events as JSON lines. */
-export async function tribCommand(argv: string[], io: CliIo): Promise<number> {
-  // `call` passes words that trib does not know on to the nodes.
-  const asks = argv.includes('--askpass') && argv[0] !== 'call'
-  const env = asks ? { ...io.env, REDISCLI_AUTH: await askPassword(io, 'Please input password: ') } : io.env
-  const console = { ...processConsole({ ...io, env }), restartNode: restartMember }
+export async function tribCommand(argv: string[], io: CliIo, access?: TribAccess): Promise<number> {
+  const askSecret = async (question: string): Promise<string> => (await import('./ask-password.ts')).askPassword(io, question)
+  const saysYes = [io.env['REDISCLI_CLUSTER_YES'], io.env['VALKEYCLI_CLUSTER_YES']].includes('1')
+  const console = { ...processConsole(io), restartNode, askSecret, saysYes, access }
   try {
     return await runTrib(argv, console)
   } finally {

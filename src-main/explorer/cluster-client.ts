@@ -23,7 +23,12 @@ export interface ClusterClientOptions extends Omit<NodeConnectionOptions, 'addre
   readonly followForeignHosts?: boolean | undefined
   readonly traceLog?: TraceLog | undefined
   readonly directory?: NodeDirectory | undefined
+  /** Nobody reads the traces, so the server's command table isn't fetched just to name keys in them. */
+  readonly isUntraced?: boolean | undefined
 }
+
+/** What a second client needs to reach the same nodes, as the same user and in the same database. */
+export type ClientAccess = Omit<ClusterClientOptions, 'mode'>
 
 export interface TracedReply {
   readonly reply: RespValue
@@ -40,11 +45,12 @@ const HOUSEKEEPING_TIMEOUT_MS = 5000
  */
 export class ClusterClient {
   readonly traceLog: TraceLog
+  /** Its connections and slot table, for whoever routes commands over them. */
+  readonly host: RunHost
   private readonly options: ClusterClientOptions
   private readonly path: NetworkPath
   private readonly slots = new SlotCache()
   private readonly connections = new Map<string, Promise<NodeConnection>>()
-  private readonly host: RunHost
   private credentials: Credentials | undefined
   private protocol: 2 | 3 | undefined
   private db: number | undefined
@@ -78,6 +84,10 @@ export class ClusterClient {
   /** The node that keyless commands and, in `follow` mode, all commands go to first. */
   get current(): NodeAddress {
     return this.at
+  }
+
+  get access(): ClientAccess {
+    return { seed: this.at, path: this.path, credentials: this.credentials, db: this.db, connectTimeoutMs: this.options.connectTimeoutMs }
   }
 
   /** Connects to the current node; in `smart` mode also reads the slot table and the command table. @throws ConnectFailure */
@@ -174,16 +184,19 @@ export class ClusterClient {
   /** Sets the credentials for new connections, after the user typed AUTH. */
   setCredentials(credentials: Credentials | undefined): void {
     this.credentials = credentials
+    this.dropOthers()
   }
 
   /** Sets the database for new connections, after the user typed SELECT. */
   setDb(db: number): void {
+    if (db !== (this.db ?? 0)) this.dropOthers()
     this.db = db
   }
 
   /** Sets the protocol version for new connections, after the user typed HELLO. */
   setProtocol(protocol: 2 | 3): void {
     this.protocol = protocol
+    this.dropOthers()
   }
 
   /** Closes the connection to the current node. The next command opens a new one. */
@@ -236,7 +249,7 @@ export class ClusterClient {
 
   /** The command's keys. In `direct` mode only if the command table is already read: the trace alone is not worth an extra request. */
   private async keysForTrace(args: readonly Bytes[]): Promise<readonly Bytes[]> {
-    if (this.options.mode === 'direct' && this.table === undefined) return []
+    if (this.options.isUntraced === true || (this.options.mode === 'direct' && this.table === undefined)) return []
     return this.keysOf(args)
   }
 
@@ -284,7 +297,15 @@ export class ClusterClient {
 
   private drop(address: NodeAddress): void {
     this.inTransaction = false
-    const key = formatAddress(address)
+    this.closeConnection(formatAddress(address))
+  }
+
+  /** Connections to other nodes have missed what the user told the current one. */
+  private dropOthers(): void {
+    for (const key of this.connections.keys()) if (key !== formatAddress(this.at)) this.closeConnection(key)
+  }
+
+  private closeConnection(key: string): void {
     const connection = this.connections.get(key)
     this.connections.delete(key)
     void connection?.then((open) => open.close(), () => undefined)

@@ -58,7 +58,7 @@ export class CommandTable {
 
   private find(args: readonly Bytes[]): CommandEntry | undefined {
     const entry = this.commands.get(asciiLower(args[0]) ?? '')
-    return (args.length > 1 ? entry?.subcommands.get(asciiLower(args[1]!)) : undefined) ?? entry
+    return (args.length > 1 && entry?.subcommands.size !== 0 ? entry?.subcommands.get(asciiLower(args[1]!)) : undefined) ?? entry
   }
 }
 
@@ -69,6 +69,8 @@ function positionsIn(entry: CommandEntry, args: readonly Bytes[]): number[] | un
 }
 
 function specPositions(specs: readonly KeySpec[], args: readonly Bytes[]): number[] | undefined {
+  // Most commands have one, and a pipe asks for millions of them.
+  if (specs.length === 1 && !specs[0]!.notKey && !specs[0]!.incomplete) return positionsOf(specs[0]!, args)
   const found = new Set<number>()
   for (const spec of specs) {
     if (spec.notKey) continue

@@ -68,7 +68,7 @@ export function failureOfError(error: unknown, address: NodeAddress): ConnectFai
   // ioredis says this when the server is there but slow.
   if (error.message === 'Command timed out') return new ConnectFailure('timeout', address, error.message)
   const code = 'code' in error && typeof error.code === 'string' ? error.code : ''
-  const detail = SYSTEM_TEXTS.get(code) ?? error.message
+  const detail = systemText(error)
   if (code === 'ETIMEDOUT') return new ConnectFailure('timeout', address, detail)
   if (/^ERR_(TLS|SSL|OSSL)/.test(code) || code.includes('CERT') || code.startsWith('UNABLE_TO_') || code === 'EPROTO') return new ConnectFailure('tls', address, `TLS: ${TLS_TEXTS.get(code) ?? detail}`)
   if (code === 'ECONNRESET' || code === 'EPIPE') return new ConnectFailure('lost', address, detail)
@@ -120,4 +120,9 @@ function describeFailure(reason: ConnectFailureReason, address: NodeAddress, det
     case 'foreign':
       return `${at} is another machine than the one you connected to, so it was not asked: the server that named it may be hostile. Trust the addresses the cluster announces, or map them.`
   }
+}
+
+/** An error of a socket or a file in the words of strerror. */
+export function systemText({ code = '', message }: NodeJS.ErrnoException): string {
+  return SYSTEM_TEXTS.get(code) ?? message
 }

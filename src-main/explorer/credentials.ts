@@ -1,5 +1,5 @@
 import type { Bytes } from '../engine/bytes.ts'
-import { bytesFromText } from '../engine/text.ts'
+import { bytesFromText, textFromBytes } from '../engine/text.ts'
 
 /** How to log in to a node. Must never be logged or sent in an event. */
 export interface Credentials {
@@ -15,6 +15,8 @@ export interface TlsSettings {
   /** The passphrase of `key`. */
   readonly passphrase?: string | undefined
   readonly servername?: string | undefined
+  /** OpenSSL's names of ciphers and of TLS 1.3 suites, separated by colons. */
+  readonly ciphers?: string | undefined
   readonly rejectUnauthorized?: boolean | undefined
 }
 
@@ -23,4 +25,14 @@ export function authCommand(credentials: Credentials | undefined): Bytes[] | und
   if (credentials?.password === undefined) return undefined
   const password = bytesFromText(credentials.password)
   return credentials.username === undefined ? ['AUTH', password] : ['AUTH', bytesFromText(credentials.username), password]
+}
+
+/** The credentials in an AUTH command. */
+export function credentialsOf([, second = '', third]: readonly Bytes[]): Credentials {
+  return third === undefined ? { password: textFromBytes(second) } : { username: textFromBytes(second), password: textFromBytes(third) }
+}
+
+/** The password that redis-cli or valkey-cli would take from the environment. */
+export function passwordOfEnvironment(env: Readonly<Record<string, string | undefined>>): string | undefined {
+  return env['REDISCLI_AUTH'] ?? env['VALKEYCLI_AUTH']
 }

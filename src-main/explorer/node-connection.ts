@@ -63,6 +63,7 @@ export class NodeConnection {
   private owedBeforeStream = 0
   private onPush: ((value: RespValue) => void) | undefined
   private closeListeners: ((failure: ConnectFailure) => void)[] = []
+  private readonly onData = (chunk: Buffer): void => this.receive(chunk)
 
   private constructor(socket: NodeStream, options: NodeConnectionOptions) {
     this.socket = socket
@@ -70,7 +71,7 @@ export class NodeConnection {
     this.commandTimeoutMs = options.commandTimeoutMs
     this.guard = options.path?.guard
     if (socket instanceof Socket) noteOwnSocket(socket)
-    socket.on('data', (chunk: Buffer) => this.receive(chunk))
+    socket.on('data', this.onData)
     socket.on('error', (error) => this.fail(failureOfError(error, this.address)))
     socket.on('close', () => this.fail(new ConnectFailure('lost', this.address, 'Server closed the connection')))
     // The stream may have failed before these listeners were added: a TLS server can reject a client right after the handshake.
@@ -186,6 +187,16 @@ export class NodeConnection {
     const refusal = this.guard?.refusal(this.address, args)
     if (refusal === undefined) this.write(args)
     else this.stream?.({ type: 'error', message: refusal })
+  }
+
+  /**
+   * Hands over the socket, for bytes that are not one command with one reply. No reply may be outstanding. `close` still ends it.
+   * @throws ConnectFailure
+   */
+  takeSocket(): NodeStream {
+    if (this.failure) throw this.failure
+    if (this.guard?.isOn === true) throw new ConnectFailure('refused', this.address, 'this connection is read-only')
+    return this.socket.pause().off('data', this.onData)
   }
 
   /** Sets who gets RESP3 push messages that arrive outside a stream. */

@@ -32,6 +32,25 @@ export function textOfBrowser(read: string): string {
   throw new UnreadableText(`This text is not in UTF-8${order === undefined ? '' : ' but in UTF-16'}, and some of its characters are lost. ${WAY_OUT}`)
 }
 
+/**
+ * A stream of commands without the byte-order mark that an editor or PowerShell put first, and in UTF-8 if the mark says UTF-16. Without a
+ * mark nothing changes: commands may hold any bytes.
+ */
+export async function* withoutMark(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let convert: ((chunk: Buffer) => Buffer) | undefined
+  for await (const chunk of chunks) {
+    const markBytes = convert === undefined && chunk.toString('latin1', 0, 3) === '\xef\xbb\xbf' ? 3 : 0
+    convert ??= converterFrom(orderByMark(chunk))
+    yield convert(chunk.subarray(markBytes))
+  }
+}
+
+function converterFrom(order: ByteOrder | undefined): (chunk: Buffer) => Buffer {
+  if (order === undefined) return (chunk) => chunk
+  const decoder = new TextDecoder(order)
+  return (chunk) => Buffer.from(decoder.decode(chunk, { stream: true }))
+}
+
 function orderByMark([first, second]: Uint8Array): ByteOrder | undefined {
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   return first === 0xfe && second === 0xff ? 'utf-16be' : undefined

@@ -1,10 +1,12 @@
 import { asciiLower } from '../engine/ascii.ts'
 import type { Bytes } from '../engine/bytes.ts'
-import { textFromBytes } from '../engine/text.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
-import type { ClusterClient, TracedReply } from '../explorer/cluster-client.ts'
+import { sameAddress } from '../explorer/address.ts'
+import type { ClientAccess, ClusterClient, TracedReply } from '../explorer/cluster-client.ts'
+import { credentialsOf } from '../explorer/credentials.ts'
 import type { CommandTrace, NodeAddress } from '../explorer/hop-trace.ts'
 import { READ_ONLY_NOW } from '../explorer/node-connection.ts'
+import { type Request, SlotPipeline } from '../explorer/slot-pipeline.ts'
 import { LineConnection, streamOver } from './line-connection.ts'
 import type { FollowedRedirect, OpenedLink, TerminalLink } from './terminal-link.ts'
 import { ENGLISH, type TerminalWords } from './terminal-words.ts'
@@ -23,6 +25,8 @@ export class ClusterLink implements TerminalLink {
   private readonly client: ClusterClient
   private readonly line = new LineConnection()
   private lastStopped: CommandTrace['stopped']
+  /** The reply to CLUSTER SLOTS, once `sendMany` has needed it. */
+  private slotsReply: RespValue | undefined
 
   constructor(options: ClusterLinkOptions) {
     this.options = options
@@ -35,6 +39,10 @@ export class ClusterLink implements TerminalLink {
 
   get isOpen(): boolean {
     return this.line.isOpen
+  }
+
+  get access(): ClientAccess {
+    return this.client.access
   }
 
   async open(db: number, address?: NodeAddress): Promise<OpenedLink> {
@@ -57,6 +65,23 @@ export class ClusterLink implements TerminalLink {
     if (reply.type !== 'error') this.remember(args)
     await this.adoptConnection()
     return reply
+  }
+
+  async sendMany(requests: readonly Request[]): Promise<boolean> {
+    if (this.options.onTrace !== undefined || !this.isOpen) return false
+    const { host } = this.client
+    if (this.slotsReply === undefined) host.slots.load((this.slotsReply = await this.ask(['CLUSTER', 'SLOTS'])), this.address.host)
+    if (this.slotsReply.type === 'error') return this.slotsReply.message.includes('cluster support disabled') && this.line.sendMany(requests)
+    // Until the first redirect, the current node may go by another name than the cluster has for it.
+    if (!host.slots.nodes().some((node) => sameAddress(node, this.address))) return false
+    const pipeline = new SlotPipeline(host, { seed: this.address, patienceMs: 0 })
+    await pipeline.send(requests)
+    if (pipeline.hasGivenUp) this.slotsReply = undefined
+    const last = requests.findLast(({ outcome }) => outcome?.kind === 'answered')?.outcome
+    if (last?.kind === 'answered') this.client.moveTo(last.node)
+    // If the node has just gone, the next command connects again and reports that.
+    await this.adoptConnection().catch(() => this.drop())
+    return true
   }
 
   useDb(db: number): void {
@@ -129,10 +154,10 @@ export class ClusterLink implements TerminalLink {
 
   /** Applies AUTH and HELLO to the connections that later redirects open. redis-cli forgets them there. */
   private remember(args: readonly Bytes[]): void {
-    const [first = '', second = '', third] = args
+    const [first = '', second = ''] = args
     switch (asciiLower(first)) {
       case 'auth':
-        this.client.setCredentials(third === undefined ? { password: textFromBytes(second) } : { username: textFromBytes(second), password: textFromBytes(third) })
+        this.client.setCredentials(credentialsOf(args))
         return
       case 'hello':
         if (second === '2' || second === '3') this.client.setProtocol(second === '3' ? 3 : 2)

@@ -7,12 +7,9 @@ import { formatAddress, sameAddress } from '../explorer/address.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { parseRedirect } from '../explorer/redirect.ts'
-import { fallbackDocs } from './command-docs.ts'
-import type { CommandDocs } from './command-docs.ts'
 import { connectFailureLine } from './connect-failure-line.ts'
-import { loadDocs } from './docs-source.ts'
 import { helpText } from './help-text.ts'
-import { withOwnWords } from './own-words.ts'
+import type { KnownDocs } from './known-docs.ts'
 import { formatPush, formatReply } from './reply-format.ts'
 import type { ReplyFormat } from './reply-format.ts'
 import { safeLine } from './screen-safety.ts'
@@ -50,6 +47,8 @@ export interface ConversationOptions {
   readonly typesOverStream?: boolean
   /** Maximum width of tables; undefined for no limit. */
   readonly columns?: () => number
+  /** If missing, they are loaded at the first `help`: that takes longer than most commands. */
+  readonly docs?: KnownDocs
 }
 
 const STREAM_COMMANDS = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'monitor'])
@@ -57,6 +56,10 @@ const STREAM_COMMANDS = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'monit
 /** Whether a command has endless replies. */
 export function isStreamCommand(args: readonly Bytes[]): boolean {
   return STREAM_COMMANDS.has(asciiLower(args[0]!))
+}
+
+export function redirectLine({ slot, to }: FollowedRedirect): Bytes {
+  return `-> Redirected to slot [${slot}] located at ${to.host}:${to.port}\n`
 }
 
 const CONFIRMATIONS = new Set(['subscribe', 'psubscribe', 'ssubscribe'])
@@ -76,8 +79,7 @@ export class Conversation {
   readonly state: SessionState
   private readonly options: ConversationOptions
   private readonly link: TerminalLink
-  private knownDocs: CommandDocs | undefined
-  private reading: Promise<void> | undefined
+  private docs: KnownDocs | undefined
   private aborted = false
   private endStream: (() => void) | undefined
   private sleeping: AbortController | undefined
@@ -87,6 +89,7 @@ export class Conversation {
   constructor(options: ConversationOptions) {
     this.options = options
     this.link = options.link
+    this.docs = options.docs
     this.state = new SessionState(options.format, options.db)
     if (options.showPushes === true) this.link.onPush((push) => this.showPush(push))
   }
@@ -109,7 +112,7 @@ export class Conversation {
 
   /** Connects, and prints any problem unless `quiet`. @returns false when the connection failed */
   async connect(quiet = false, address?: NodeAddress): Promise<boolean> {
-    if (address !== undefined) this.knownDocs = this.reading = undefined
+    if (address !== undefined) this.docs?.forget()
     try {
       const opened = await this.link.open(this.state.wantedDb, address)
       this.state.connected(opened.db)
@@ -119,22 +122,6 @@ export class Conversation {
       if (!quiet) this.options.screen.problem(`${connectFailureLine(error)}\n`)
       return false
     }
-  }
-
-  /** The documentation of all commands and of our own words: built in, until the server's own is read. */
-  get docs(): CommandDocs {
-    return (this.knownDocs ??= withOwnWords(fallbackDocs()))
-  }
-
-  /** Reads the server's documentation, once per server. A transaction would queue the question. @returns whether `docs` is new now */
-  async learnDocs(): Promise<boolean> {
-    if (!this.link.isOpen || this.state.inTransaction) return false
-    const isNew = this.reading === undefined
-    this.reading ??= loadDocs((args) => this.link.ask(args)).then((docs) => {
-      this.knownDocs = withOwnWords(docs)
-    })
-    await this.reading
-    return isNew
   }
 
   /** Runs a command `repeat` times (forever if negative), `intervalMs` apart. @returns false when it failed (see `failOnError`) */
@@ -179,12 +166,14 @@ export class Conversation {
 
   private async help(topic: readonly Bytes[]): Promise<boolean> {
     if (topic.length > 0 && !this.link.isOpen) await this.connect(true)
-    await this.learnDocs()
-    this.options.screen.notice(helpText(topic, this.docs))
+    this.docs ??= new (await import('./known-docs.ts')).KnownDocs(this.link)
+    await this.docs.learn(this.state)
+    this.options.screen.notice(helpText(topic, this.docs.all))
     return true
   }
 
-  private async show(args: readonly Bytes[], reply: RespValue): Promise<boolean> {
+  /** Prints the reply to a command. @returns false when it counts as a failure */
+  async show(args: readonly Bytes[], reply: RespValue): Promise<boolean> {
     this.noteError(reply)
     if (this.lastReplyFailed && this.options.failOnError === true) {
       this.options.screen.problem(`${this.lastError}\n`)
@@ -221,9 +210,7 @@ export class Conversation {
   private redirected(redirect: FollowedRedirect): void {
     this.state.connected(this.state.db)
     this.sentOnTo = redirect.to
-    if (!this.options.interactive) return
-    const { slot, to } = redirect
-    this.options.screen.reply(`-> Redirected to slot [${slot}] located at ${to.host}:${to.port}\n`)
+    if (this.options.interactive) this.options.screen.reply(redirectLine(redirect))
   }
 
   /** Runs SUBSCRIBE or MONITOR: prints replies until `abort`, an error reply, or the end of the connection. */

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 const OWNER_ONLY = 0o600
 const KEPT_LINES = 1000
 
-/** The history file: SLOTSCOPE_HISTFILE, or else ~/.slotscope_history. @returns undefined for /dev/null, which turns the history off */
+/** The history file: SLOTSCOPE_HISTFILE, the one chosen for redis-cli, or ~/.slotscope_history. @returns undefined for /dev/null, which turns the history off */
 export function historyPath(env: Readonly<Record<string, string | undefined>>): string | undefined {
-  const given = env['SLOTSCOPE_HISTFILE'] ?? ''
+  const given = env['SLOTSCOPE_HISTFILE'] || env['REDISCLI_HISTFILE'] || env['VALKEYCLI_HISTFILE'] || ''
   if (given === '/dev/null') return undefined
   return given === '' ? join(env['HOME'] ?? homedir(), '.slotscope_history') : given
 }

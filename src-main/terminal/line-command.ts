@@ -1,13 +1,14 @@
 import { asciiLower } from '../engine/ascii.ts'
 import type { Bytes } from '../engine/bytes.ts'
 import { splitInlineArguments } from '../engine/resp/inline.ts'
-import { textFromBytes } from '../engine/text.ts'
+import { textFromBytes, textFromRawBytes } from '../engine/text.ts'
 import { withHiddenSecrets } from '../explorer/hidden-secrets.ts'
 import { isTarget } from './broadcast/node-roll.ts'
 import type { Target } from './broadcast/node-roll.ts'
-import { carriesSecret } from './trib-line.ts'
 import { modeNamed } from './reply-format.ts'
 import type { OutputMode } from './reply-format.ts'
+
+const SECRET_OPTIONS = ['--pass', '-a', '-u', '--from-pass', '--cluster-from-pass', '--from-sentinel-pass']
 
 /** A parsed line from the prompt. */
 export type LineCommand =
@@ -19,13 +20,15 @@ export type LineCommand =
   /** A single command for several nodes, regardless of the session's target. */
   | { readonly kind: 'several'; readonly target: Target; readonly args: readonly Bytes[] }
   | { readonly kind: 'trib'; readonly args: readonly string[] }
+  /** Options of redis-cli, such as `--scan --pattern 'user:*'`. */
+  | { readonly kind: 'tool'; readonly args: readonly string[] }
   | { readonly kind: 'mode'; readonly mode: OutputMode }
   | { readonly kind: 'target'; readonly target: Target }
 
 /**
  * Parses a line as redis-cli's prompt does: quotes and escapes, a repeat count before the command, `:set` preferences,
  * quit, exit, clear, connect. Source: redis-cli.c, repl. Our additions: `:masters`, `:replicas` and `:all` before a command,
- * `:set format` and `:set target`, and `trib` with a subcommand.
+ * `:set format` and `:set target`, `trib` with a subcommand, and tools such as `--scan`.
  */
 export function readLineCommand(line: Bytes): LineCommand {
   const words = splitInlineArguments(line)
@@ -43,6 +46,7 @@ function readWords(words: readonly Bytes[], args: readonly Bytes[], repeat: numb
   if (first === 'quit' || first === 'exit') return { kind: 'quit' }
   const tribAt = first === 'slotscope' ? 1 : 0
   if (/^:?trib$/i.test(words[tribAt] ?? '')) return { kind: 'trib', args: words.slice(tribAt + 1).map(textFromBytes) }
+  if (first.startsWith('--')) return { kind: 'tool', args: words.map(textFromRawBytes) }
   if (first.startsWith(':')) return readSeveral(words) ?? readPreference(words)
   if (first === 'restart') return { kind: 'say', text: "Use 'restart' only in Lua debugging mode." }
   if (first === 'connect' && words.length === 3) return readConnect(words[1]!, words[2]!)
@@ -85,7 +89,7 @@ function readConnect(host: Bytes, digits: Bytes): LineCommand {
 
 /** Whether a line may contain a password and must stay out of the history. */
 export function isSecretLine(command: LineCommand, line: Bytes): boolean {
-  if (command.kind === 'trib') return carriesSecret(command.args)
+  if (command.kind === 'trib' || command.kind === 'tool') return command.args.some((word) => SECRET_OPTIONS.includes(word.split('=')[0]!))
   if (command.kind === 'command' || command.kind === 'several') return withHiddenSecrets(command.args) !== undefined
   return splitInlineArguments(line) === undefined && isSecretAttempt(line)
 }

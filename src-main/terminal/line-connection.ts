@@ -1,7 +1,9 @@
 import type { Bytes } from '../engine/bytes.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
-import type { ConnectFailure } from '../explorer/connect-failure.ts'
+import { requestBytes } from '../engine/resp/request-bytes.ts'
+import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NodeConnection } from '../explorer/node-connection.ts'
+import type { Request } from '../explorer/slot-pipeline.ts'
 
 /** The current connection of a terminal's link, and the listeners that stay when it is replaced. */
 export class LineConnection {
@@ -33,6 +35,20 @@ export class LineConnection {
     const { current } = this
     this.current = undefined
     return current
+  }
+
+  /** Sends all in one write, as described at TerminalLink.sendMany. */
+  async sendMany(requests: readonly Request[]): Promise<boolean> {
+    const { current } = this
+    if (current?.isOpen !== true) return false
+    try {
+      const replies = await current.exchange(requests.map(({ commands }) => requestBytes(commands[0]!)).join(''), requests.length)
+      for (const [index, request] of requests.entries()) request.outcome = { kind: 'answered', replies: [replies[index]!], node: current.address }
+    } catch (failure) {
+      if (!(failure instanceof ConnectFailure)) throw failure
+      for (const request of requests) request.outcome = { kind: 'unanswered', failure }
+    }
+    return true
   }
 
   sendToStream(args: readonly Bytes[]): void {

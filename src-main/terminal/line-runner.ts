@@ -17,13 +17,14 @@ import type { TerminalLink } from './terminal-link.ts'
 import type { TerminalState } from './terminal-state.ts'
 import { ENGLISH, type TerminalWords } from './terminal-words.ts'
 import type { TribRunner } from './trib-dialog.ts'
-import { withSeed } from './trib-line.ts'
 
 /** Where the lines come from: a terminal session, or a pipe, which cannot answer questions or show progress. */
 export interface LineReader {
   /** Asks the user for a line. If missing, nothing is asked. @returns undefined when there will be no answer */
   readonly ask?: (question: string) => Promise<string | undefined>
   readonly progress?: (progress: Progress) => void
+  /** Shows a line in place of the last one that it showed. If missing, nobody is there to watch a tool. */
+  readonly status?: (text: string) => void
   readonly columns?: () => number
   /** Called when a line begins to run that takes a while. */
   readonly stateChanged?: () => void
@@ -79,6 +80,7 @@ export class LineRunner {
       case 'command': return this.runCommand(command.args, command.repeat)
       case 'several': return this.during('several', () => this.runAtSeveral(command.target, command.args))
       case 'trib': return this.during('trib', () => this.runTrib(command.args))
+      case 'tool': return this.during('tool', () => this.runTool(command.args))
     }
   }
 
@@ -148,18 +150,31 @@ export class LineRunner {
   }
 
   private async runTrib(args: readonly string[]): Promise<void> {
-    const { trib, link, screen, reader } = this.options
+    const { trib, screen, reader } = this.options
     if (trib === undefined) return this.tell('trib is not available here; use slotscope trib.')
     this.stop = new AbortController()
     const { signal } = this.stop
     signal.addEventListener('abort', () => screen.notice('Stopping at the next safe point…\n'))
     try {
-      await trib(withSeed(args, link.address), {
+      await trib(args, {
         signal,
         print: (line) => screen.notice(`${line}\n`),
         progress: (progress) => reader.progress?.(progress),
         ask: async (question) => (signal.aborted ? undefined : reader.ask?.(question))
       })
+    } finally {
+      this.stop = undefined
+    }
+  }
+
+  private async runTool(args: readonly string[]): Promise<void> {
+    const { conversation, link, screen, reader: { status, ask } } = this.options
+    // In a pipe such a line is a comment or a mistake, and gets the server's error as with redis-cli.
+    if (status === undefined || ask === undefined) return void (await conversation.issue(args.map(bytesFromText)))
+    const { signal } = (this.stop = new AbortController())
+    try {
+      const { runTypedTool } = await import('./tools/typed-tool.ts')
+      await runTypedTool(args, { conversation, link, screen, status, ask, signal })
     } finally {
       this.stop = undefined
     }

@@ -1,10 +1,13 @@
+import { asciiLower } from '../engine/ascii.ts'
 import type { Bytes } from '../engine/bytes.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
+import type { ClientAccess } from '../explorer/cluster-client.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
-import { authCommand } from '../explorer/credentials.ts'
+import { authCommand, credentialsOf } from '../explorer/credentials.ts'
 import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { NodeConnection } from '../explorer/node-connection.ts'
+import type { Request } from '../explorer/slot-pipeline.ts'
 import { LineConnection, streamOver } from './line-connection.ts'
 import type { OpenedLink, TerminalLink } from './terminal-link.ts'
 
@@ -14,7 +17,8 @@ export interface NodeLinkOptions {
   readonly tls?: TlsSettings | boolean | undefined
   /** Both 3 and '3-if-possible' (for redis-cli --json) send HELLO 3. A server that refuses it stays at RESP2. */
   readonly protocol?: 2 | 3 | '3-if-possible'
-  readonly connectTimeoutMs?: number
+  readonly connectTimeoutMs?: number | undefined
+  readonly followForeignHosts?: boolean | undefined
 }
 
 /** A terminal's link to a single node, without redirects: redis-cli without -c. */
@@ -22,6 +26,8 @@ export class NodeLink implements TerminalLink {
   address: NodeAddress
   private readonly options: NodeLinkOptions
   private readonly line = new LineConnection()
+  /** From an AUTH that the user typed for the current server. */
+  private typedCredentials: Credentials | undefined
 
   constructor(options: NodeLinkOptions) {
     this.options = options
@@ -32,16 +38,28 @@ export class NodeLink implements TerminalLink {
     return this.line.isOpen
   }
 
+  get access(): ClientAccess {
+    const { credentials, tls, connectTimeoutMs, followForeignHosts } = this.options
+    return { seed: this.address, credentials: this.typedCredentials ?? credentials, tls, connectTimeoutMs, followForeignHosts }
+  }
+
   async open(db: number, address?: NodeAddress): Promise<OpenedLink> {
     this.drop()
+    this.typedCredentials = undefined
     if (address !== undefined) this.address = address
     const { tls, connectTimeoutMs } = this.options
     this.line.adopt(await NodeConnection.open({ address: this.address, tls, connectTimeoutMs }))
     return this.greet(db)
   }
 
-  send(args: readonly Bytes[]): Promise<RespValue> {
-    return this.ask(args)
+  async send(args: readonly Bytes[]): Promise<RespValue> {
+    const reply = await this.ask(args)
+    if (reply.type !== 'error' && asciiLower(args[0]) === 'auth') this.typedCredentials = credentialsOf(args)
+    return reply
+  }
+
+  sendMany(requests: readonly Request[]): Promise<boolean> {
+    return this.line.sendMany(requests)
   }
 
   /** Nothing to set: this link follows no redirects. */

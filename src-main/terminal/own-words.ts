@@ -18,7 +18,16 @@ const PROMPT_WORDS: readonly CommandDoc[] = [
   word(':set format', 'redis-cli|json|quoted-json|raw|csv|table', 'How replies are shown from now on'),
   word(':set target', 'node|masters|replicas|all', 'Where commands go from now on'),
   word(':set hints', '', 'Shows hints while typing'),
-  word(':set nohints', '', 'Shows no hints')
+  word(':set nohints', '', 'Shows no hints'),
+  word('--scan', '[--pattern pattern] [--this-node]', 'Lists the keys of all primaries'),
+  word('--bigkeys', '[--pattern pattern] [--this-node]', 'Finds the keys with the most elements'),
+  word('--memkeys', '[--pattern pattern] [--this-node]', 'Finds the keys that take the most memory'),
+  word('--hotkeys', '[--pattern pattern] [--this-node]', 'Finds the keys that are used most'),
+  word('--stat', '[-i seconds] [--this-node]', 'Shows keys, memory, clients and requests once a second'),
+  word('--latency', '[--this-node]', 'Measures how long PING takes'),
+  word('--pipe', '< file', 'Sends the commands of a file, each to the owner of its slot'),
+  word('--rdb', 'file.rdb [--this-node]', 'Saves a snapshot of each primary'),
+  word('--eval', 'file.lua [key ...] [, arg ...]', 'Runs a Lua script where its keys are')
 ]
 
 /** Adds the words of our own prompt after the server's commands, for hints and completion. */

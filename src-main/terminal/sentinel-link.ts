@@ -3,6 +3,7 @@ import { asciiLower } from '../engine/ascii.ts'
 import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
 import { sameAddress } from '../explorer/address.ts'
+import type { ClientAccess } from '../explorer/cluster-client.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { inTime } from '../explorer/in-time.ts'
 import type { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
@@ -41,6 +42,10 @@ export class SentinelLink implements TerminalLink {
 
   get isOpen(): boolean {
     return this.inner.isOpen
+  }
+
+  get access(): ClientAccess {
+    return this.inner.access
   }
 
   /** Joins an attempt that is already running: a failover and the next command may both want a new connection. */

@@ -1,6 +1,7 @@
 import type { ClusterClient } from '../explorer/cluster-client.ts'
 import type { Answers } from './broadcast/answers.ts'
 import type { History } from './history.ts'
+import type { LineCommand } from './line-command.ts'
 import type { ReplyFormat } from './reply-format.ts'
 import type { TerminalLink } from './terminal-link.ts'
 import type { TerminalState } from './terminal-state.ts'
@@ -20,6 +21,8 @@ export interface TerminalSessionOptions {
   readonly cluster?: boolean
   readonly format?: ReplyFormat
   readonly db?: number
+  /** Run before the first prompt. */
+  readonly preferences?: readonly LineCommand[]
   readonly history?: History
   /** Called with each line added to the history, for example to save it in a file. */
   readonly onHistory?: (line: string) => void

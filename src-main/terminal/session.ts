@@ -8,6 +8,7 @@ import { hintFor } from './hints.ts'
 import { History } from './history.ts'
 import { KeyDecoder } from './key-decoder.ts'
 import type { Key } from './key-decoder.ts'
+import { KnownDocs } from './known-docs.ts'
 import { isSecretLine, readLineCommand } from './line-command.ts'
 import type { LineCommand } from './line-command.ts'
 import { LineEditor } from './line-editor.ts'
@@ -23,6 +24,7 @@ import type { TerminalSessionOptions } from './session-options.ts'
 import type { TerminalLink } from './terminal-link.ts'
 import type { TerminalState } from './terminal-state.ts'
 import { ENGLISH } from './terminal-words.ts'
+import { seeded } from './trib-line.ts'
 
 /** How long to wait after a lone ESC for the rest of a sequence. */
 const ESCAPE_WAIT_MS = 50
@@ -40,6 +42,7 @@ const CLEAR_SCREEN = '\x1b[H\x1b[2J'
 export class TerminalSession {
   private readonly options: TerminalSessionOptions
   private readonly conversation: Conversation
+  private readonly docs: KnownDocs
   private readonly state: SessionState
   private readonly runner: LineRunner
   private readonly link: TerminalLink
@@ -65,23 +68,24 @@ export class TerminalSession {
     const screen = new SessionScreen(options.output)
     this.screen = screen
     const columns = (): number => this.columns
+    this.docs = new KnownDocs(this.link)
     this.conversation = new Conversation({
-      link: this.link, screen, format: options.format ?? STANDARD_FORMAT, interactive: true, columns,
+      link: this.link, screen, docs: this.docs, format: options.format ?? STANDARD_FORMAT, interactive: true, columns,
       cluster: options.cluster ?? options.client !== undefined, explain: true, typesOverStream: true,
       showPushes: options.showPushes ?? true, ...(options.db === undefined ? {} : { db: options.db })
     })
     this.state = this.conversation.state
     this.runner = new LineRunner({
-      conversation: this.conversation, link: this.link, screen, trib: options.trib, onAnswers: options.onAnswers, words: options.words,
+      conversation: this.conversation, link: this.link, screen, trib: options.trib && seeded(options.trib, this.link), onAnswers: options.onAnswers, words: options.words,
       reader: {
         ask: (question) => this.ask(question), progress: (progress) => this.showProgress(progress), columns, stateChanged: () => this.tellState(),
-        clear: () => this.screen.write(CLEAR_SCREEN), quit: () => this.quit()
+        status: (text) => this.screen.write(this.progressLine.showText(safeLine(text))), clear: () => this.screen.write(CLEAR_SCREEN), quit: () => this.quit()
       }
     })
     this.editor = new LineEditor({
       columns: options.columns, history: this.history,
-      complete: (line) => completions(line, this.conversation.docs),
-      hint: (line) => (this.state.hintsShown ? hintFor(line, this.conversation.docs) : undefined)
+      complete: (line) => completions(line, this.docs.all),
+      hint: (line) => (this.state.hintsShown ? hintFor(line, this.docs.all) : undefined)
     })
     this.link.onLost(() => this.showLink())
     this.link.onMoved?.((to) => this.attend(this.followTo(to)))
@@ -132,6 +136,7 @@ export class TerminalSession {
   }
 
   private async begin(): Promise<void> {
+    for (const preference of this.options.preferences ?? []) await this.runner.run(preference)
     await this.conversation.connect()
     this.learnDocs()
     this.askForLine()
@@ -161,7 +166,7 @@ export class TerminalSession {
 
   /** Reads the server's documentation for hints and completion, in the background. */
   private learnDocs(): void {
-    this.attend(this.conversation.learnDocs().then((isNew) => {
+    this.attend(this.docs.learn(this.state).then((isNew) => {
       // Redraws the line being typed, which may have a hint now.
       if (isNew && this.phase === 'editing') this.screen.above('')
     }))

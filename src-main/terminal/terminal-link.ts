@@ -1,6 +1,8 @@
 import type { Bytes } from '../engine/bytes.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
+import type { ClientAccess } from '../explorer/cluster-client.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { Request } from '../explorer/slot-pipeline.ts'
 
 /** A redirect that was followed. `to` is now the current node. */
 export interface FollowedRedirect {
@@ -22,10 +24,18 @@ export interface TerminalLink {
   /** The current node, or the one to connect to next. */
   readonly address: NodeAddress
   readonly isOpen: boolean
+  /** How tools such as --scan make connections of their own. */
+  readonly access: ClientAccess
   /** Opens a new connection, to `address` if given, and selects database `db`. It is usable even if there are `problems`. @throws ConnectFailure */
   open(db: number, address?: NodeAddress): Promise<OpenedLink>
   /** Sends a command. If the link follows redirects, calls `onRedirect` for each before the reply. @throws ConnectFailure */
   send(args: readonly Bytes[], onRedirect: (redirect: FollowedRedirect) => void): Promise<RespValue>
+  /**
+   * Sends single commands without waiting for each reply, and gives each its outcome. The node that answered last becomes the current one.
+   * @returns false when the link can't do that now; then nothing was sent
+   * @throws ConnectFailure only before anything was sent
+   */
+  sendMany?(requests: readonly Request[]): Promise<boolean>
   /** Sets the database for connections that redirects open. */
   useDb(db: number): void
   /** Sends a command of our own, not the user's. Records no trace and follows no redirect. @throws ConnectFailure */

@@ -5,8 +5,8 @@ import type { OutputMode } from './reply-format.ts'
 
 /** What a session is doing, to be shown next to its terminal. */
 export interface TerminalState {
-  /** stream: SUBSCRIBE or MONITOR. several: a command on several nodes. question: waiting for an answer from the user. */
-  readonly activity: 'idle' | 'command' | 'stream' | 'several' | 'trib' | 'question'
+  /** stream: SUBSCRIBE or MONITOR. several: a command on several nodes. tool: --scan and the like. question: waiting for an answer from the user. */
+  readonly activity: 'idle' | 'command' | 'stream' | 'several' | 'trib' | 'tool' | 'question'
   /** The prompt's node. */
   readonly address: NodeAddress
   readonly isConnected: boolean

@@ -1,10 +1,15 @@
 import { readTypedAddress } from '../explorer/connect/typed-address.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
-import type { SubcommandWords } from '../trib/command-line/arguments.ts'
+import { subcommandFirst, type SubcommandWords } from '../trib/command-line/arguments.ts'
 import { COMMON_OPTIONS } from '../trib/command-line/options.ts'
 import { SUBCOMMANDS } from '../trib/command-line/subcommands.ts'
+import type { TerminalLink } from './terminal-link.ts'
+import type { TribRunner } from './trib-dialog.ts'
 
-const SECRET_OPTIONS = ['--pass', '-a', '--from-pass', '--cluster-from-pass', '--from-sentinel-pass']
+/** `trib` for the cluster that a link leads to. */
+export function seeded(trib: TribRunner, link: TerminalLink): TribRunner {
+  return (args, dialog) => trib(withSeed(subcommandFirst(args), link.address), dialog)
+}
 
 /**
  * Adds the prompt's node to a trib line that names no node of the cluster: `trib check`, `trib call PING`,
@@ -24,11 +29,6 @@ function isSeedNamed(place: NonNullable<SubcommandWords['seed']>, operands: read
   if (place === 'alone') return operands.length > 0
   if (place === 'before-member' && operands.length === 1) return false
   return isAddress(operands[0] ?? '')
-}
-
-/** Whether a trib line contains a password and must stay out of the history. */
-export function carriesSecret(args: readonly string[]): boolean {
-  return args.some((word) => SECRET_OPTIONS.includes(word.split('=')[0]!))
 }
 
 /** The words that are neither options nor option values. */

@@ -16,6 +16,7 @@ export const terminalEn = {
     streaming: 'Receiving messages',
     waiting: 'Waiting for the reply',
     operation: 'trib is running',
+    tool: 'Running',
     question: 'Waiting for your answer',
     progress: (slots: string, slotCount: string, keys: string, keyCount: string) => `${slots} of ${slotCount} slots, ${keys} of ${keyCount} keys`,
     speed: (keysPerSecond: string) => `${keysPerSecond} keys/s`,

@@ -17,6 +17,7 @@ export const terminalZh: Wording<typeof terminalEn> = {
     streaming: '正在接收消息',
     waiting: '正在等待回复',
     operation: 'trib 正在运行',
+    tool: '正在运行',
     question: '正在等待你的回答',
     progress: (slots, slotCount, keys, keyCount) => `槽 ${slots} / ${slotCount}，键 ${keys} / ${keyCount}`,
     speed: (keysPerSecond) => `${keysPerSecond} 键/秒`,

@@ -1,4 +1,5 @@
 import { change } from './change.ts'
+import { cli } from './cli.ts'
 import { failover } from './failover.ts'
 import { hundred } from './hundred.ts'
 import { launch } from './launch.ts'
@@ -11,7 +12,7 @@ import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli }
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]

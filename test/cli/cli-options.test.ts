@@ -27,9 +27,14 @@ describe('the options of slotscope cli', () => {
 
   it.each([
     [['-p', '0'], "Invalid server port: '0'"], [['-p', '70000'], "Invalid server port: '70000'"], [['-p'], "Unrecognized option or bad number of args for: '-p'"],
+    [['--bigkey'], "Unrecognized option or bad number of args for: '--bigkey'\nDid you mean --bigkeys?"], [['--ldb'], 'Options --ldb and --ldb-sync-mode require --eval.'], [['-t', 'x'], 'Invalid connection timeout for -t.'],
     [['-u', 'http://x'], 'Invalid URI scheme'], [['-u', 'redis://:%zz@h'], 'Illegal character in URI encoding']
   ])('refuse %j', (argv, message) => {
     expect(parseCliOptions(argv, {})).toEqual({ kind: 'refused', message })
+  })
+
+  it('may stand anywhere beside --cluster, whose own words stay in order', () => {
+    expect(options('--cluster-timeout 9 -a x --cluster call a:1 lrange k 0 -2 --tls --replica'.split(' '))).toMatchObject({ tribSubcommand: 'call', password: 'x', tls: true, tool: undefined, command: '--cluster-timeout 9 a:1 lrange k 0 -2 --replica'.split(' ') })
   })
 
   it('read a URI whole', () => {

@@ -28,3 +28,12 @@ it('trib asks for the password where the page’s lines have --askpass', async (
   expect(stdout).toContain(`M: ${node.nodeId} 127.0.0.1:${port}`)
   expect(stdout + stderr).not.toContain('sesame')
 })
+
+it.each([
+  ['-a sesame --no-auth-warning call NODE echo hi', {}],
+  ['--pass=sesame --cluster-yes call NODE echo hi --cluster-yes --cluster-only-primaries', {}],
+  ['--askpass call NODE echo hi', { input: 'sesame\r\n' }],
+  ['call NODE echo hi', { env: { VALKEYCLI_AUTH: 'sesame', REDISCLI_CLUSTER_YES: '1' } }],
+])('trib %s sends no option as data', async (line, given) => {
+  expect((await capture(tribCommand, line.replace('NODE', `127.0.0.1:${port}`).split(' '), given)).stdout).toContain(`127.0.0.1:${port}: hi\n`)
+})

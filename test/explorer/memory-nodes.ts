@@ -45,7 +45,8 @@ export class MemoryNodes implements Tunnel {
     const stream = new Duplex({
       read: () => undefined,
       write: (chunk: Buffer, _, done) => {
-        pending += chunk.toString('latin1')
+        // Servers pass over an empty line.
+        pending = (pending + chunk.toString('latin1')).replace(/^\r\n/, '')
         for (let next = commandIn(pending); next !== undefined; next = commandIn(pending)) {
           pending = pending.slice(next.length)
           this.heard.push(`${address.port} ${next.command.join(' ')}`)

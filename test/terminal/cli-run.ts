@@ -34,12 +34,12 @@ export async function ourCli(argv: readonly string[], options: CliRunOptions = {
 }
 
 /** The real redis-cli, with a bounded wait. */
-export function realCli(argv: readonly string[], options: CliRunOptions = {}): Promise<CliRun> {
+export function realCli(argv: readonly string[], options: CliRunOptions = {}, program = 'redis-cli'): Promise<CliRun> {
   return new Promise((resolve, reject) => {
-    const child = spawn('redis-cli', argv, { env: { PATH: process.env['PATH'], HOME: '/nonexistent', ...options.env } })
+    const child = spawn(program, argv, { env: { PATH: process.env['PATH'], HOME: '/nonexistent', ...options.env } })
     let stdout = ''
     let stderr = ''
-    const timer = setTimeout(() => child.kill('SIGKILL'), 20_000)
+    const timer = setTimeout(() => child.kill('SIGKILL'), 90_000)
     child.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString('latin1')))
     child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString('latin1')))
     child.on('error', reject)

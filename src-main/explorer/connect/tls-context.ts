@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { createSecureContext, getCACertificates, type SecureContext } from 'node:tls'
+import tls, { type SecureContext } from 'node:tls'
 import type { TlsSettings } from '../credentials.ts'
 
 /** Cached, since loading hundreds of CA certificates takes a while and a cluster's nodes are dialled again and again. */
@@ -9,9 +9,9 @@ const contexts = new WeakMap<TlsSettings, SecureContext>()
 export function tlsContext(settings: TlsSettings): SecureContext {
   const known = contexts.get(settings)
   if (known !== undefined) return known
-  const { ca, cert, key, passphrase, rejectUnauthorized } = settings
+  const { ca, cert, key, passphrase, ciphers, rejectUnauthorized } = settings
   const authorities = ca !== undefined ? inPem(ca) : rejectUnauthorized === false ? undefined : authoritiesOfSystem()
-  const context = createSecureContext({ ca: authorities, cert: cert === undefined ? undefined : inPem(cert), key, passphrase })
+  const context = tls.createSecureContext({ ca: authorities, cert: cert === undefined ? undefined : inPem(cert), key, passphrase, ciphers })
   contexts.set(settings, context)
   return context
 }
@@ -19,8 +19,10 @@ export function tlsContext(settings: TlsSettings): SecureContext {
 let found: string[] | undefined
 
 /** The CAs of Node and of the system. A company's own CA is only in the system's list, where redis-cli finds it too. */
-function authoritiesOfSystem(): string[] {
-  return (found ??= [...new Set([...getCACertificates('default'), ...getCACertificates('system')])])
+function authoritiesOfSystem(): string[] | undefined {
+  // Node before 22.15 can't list them, and uses its own.
+  if (!Object.hasOwn(tls, 'getCACertificates')) return undefined
+  return (found ??= [...new Set([...tls.getCACertificates('default'), ...tls.getCACertificates('system')])])
 }
 
 /** Converts a certificate to PEM if needed. Windows saves them in binary (DER), which OpenSSL ignores without an error. */

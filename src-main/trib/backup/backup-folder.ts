@@ -16,7 +16,8 @@ const KEY_FILE = /^(?:keys-(?!-)|db(\d+)-keys-).*\.jsonl(\.part)?$/
 
 export interface KeyFile {
   readonly name: string
-  readonly database: number
+  /** An RDB file names the databases of its keys itself. */
+  readonly database: number | 'snapshot'
   readonly isFinished: boolean
 }
 

@@ -1,10 +1,12 @@
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
+import { snapshotsIn } from './snapshot-backup.ts'
 
-/** The finished files. With `isPartial`, also the unfinished ones that have no finished counterpart. */
+/** The finished files. With `isPartial`, also the unfinished ones that have no finished counterpart. In a folder without either, its RDB files. */
 export function filesToRestore({ folder, isPartial }: { readonly folder: string; readonly isPartial?: boolean | undefined }, onEvent: TribListener): readonly KeyFile[] {
-  const all = readFolder(folder)
+  const own = readFolder(folder)
+  const all = own.length > 0 ? own : snapshotsIn(folder, isPartial === true, onEvent).map((name): KeyFile => ({ name, database: 'snapshot', isFinished: true }))
   const finished = all.filter(({ isFinished }) => isFinished)
   const names = new Set(finished.map(({ name }) => name))
   const unfinished = all.filter(({ name, isFinished }) => !isFinished && !names.has(name.slice(0, -UNFINISHED.length)))

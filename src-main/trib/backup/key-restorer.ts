@@ -12,7 +12,8 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { UNFINISHED, type KeyFile } from './backup-folder.ts'
 import { keepAside } from './keep-aside.ts'
-import { readStoredLine, type StoredKey } from './stored-key.ts'
+import { readSnapshot } from './snapshot-backup.ts'
+import { type KeyBatch, readStoredLine, type StoredKey } from './stored-key.ts'
 
 const BATCH = 500
 
@@ -37,6 +38,11 @@ export async function* readKeyFile(folder: string, name: string): AsyncGenerator
   }
   if (badLineNumber !== undefined && (badLineNumber !== lineNumber || !name.endsWith(UNFINISHED))) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Line ${badLineNumber} of ${name} is not a key of a backup.`])
   yield batch
+}
+
+async function* batchesOf(folder: string, { name, database }: KeyFile): AsyncGenerator<KeyBatch> {
+  if (database === 'snapshot') yield* readSnapshot(folder, name)
+  else for await (const keys of readKeyFile(folder, name)) yield { database, keys }
 }
 
 export interface RestoreChoices {
@@ -69,9 +75,9 @@ export class KeyRestorer {
   /** @throws TribRefusal when a node refuses or the user stops it, ConnectFailure */
   async restoreFiles(folder: string, files: readonly KeyFile[]): Promise<void> {
     const { onEvent, meter, signal } = this.choices
-    for (const { name, database } of files) {
-      onEvent({ kind: 'step', text: `Restoring keys from ${name}` })
-      for await (const keys of readKeyFile(folder, name)) {
+    for (const file of files) {
+      onEvent({ kind: 'step', text: `Restoring keys from ${file.name}` })
+      for await (const { database, keys } of batchesOf(folder, file)) {
         await meter?.admit(keys.length, signal)
         if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
         await this.take(keys, database)

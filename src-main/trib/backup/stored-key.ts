@@ -11,6 +11,11 @@ export interface StoredKey {
   readonly endsAtMs?: number | undefined
 }
 
+export interface KeyBatch {
+  readonly database: number
+  readonly keys: readonly StoredKey[]
+}
+
 /**
  * One JSON line: [key, milliseconds to live or 0, DUMP, expiry time], with key and DUMP in base64. Releases that know only the first three
  * fields can read it too.

@@ -1,6 +1,7 @@
 import { readTypedAddress } from '../../explorer/connect/typed-address.ts'
-import type { TlsSettings } from '../../explorer/credentials.ts'
+import { passwordOfEnvironment, type TlsSettings } from '../../explorer/credentials.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { didYouMean } from '../../explorer/suggestion.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import { COMMON_OPTIONS, SOURCE_LOGIN, type OptionSpec } from './options.ts'
@@ -10,6 +11,22 @@ import { DEFAULT_MOVE_SETTINGS, MIGRATION_CHOICES, journalPlace, type JournalPla
 /** Wrong arguments; the message says which. The exit code is 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
+}
+
+export function unknownWord(message: string, typed: string, known: readonly string[]): UsageError {
+  const suggestion = didYouMean(typed, known)
+  return new UsageError(suggestion === undefined ? message : `${message}. ${suggestion}`)
+}
+
+/** Common options may come before the subcommand, as in `-a secret info HOST:PORT`. Puts it before them. */
+export function subcommandFirst(argv: readonly string[]): readonly string[] {
+  for (let at = 0; at < argv.length; ) {
+    const word = argv[at]!
+    const option = COMMON_OPTIONS.find(({ spellings }) => spellings.includes(word.split('=')[0]!))
+    if (option === undefined) return [word, ...argv.toSpliced(at, 1)]
+    at += option.takesValue && !word.includes('=') ? 2 : 1
+  }
+  return []
 }
 
 /** How a subcommand is called, and what its help says. */
@@ -45,7 +62,7 @@ export function parseTribArguments(subcommand: SubcommandWords, rest: readonly s
     const spelling = equals === -1 ? arg : arg.slice(0, equals)
     const option = known.find(({ spellings }) => spellings.includes(spelling))
     if (option === undefined) {
-      if (arg.startsWith('-') && arg !== '-' && subcommand.takesForeignWords !== true) throw new UsageError(`Unrecognized option '${spelling}' for trib ${subcommand.name}`)
+      if (arg.startsWith('-') && arg !== '-' && subcommand.takesForeignWords !== true) throw unknownWord(`Unrecognized option '${spelling}' for trib ${subcommand.name}`, spelling, known.flatMap(({ spellings }) => spellings))
       operands.push(arg)
     } else if (!option.takesValue) options.set(option.name, '')
     else if (equals !== -1) setValue(options, option, arg.slice(equals + 1))
@@ -104,7 +121,7 @@ export function givesAccess(options: ReadonlyMap<string, string>): boolean {
 
 /** @throws UsageError if a certificate or key file cannot be read */
 export function accessOptions(options: ReadonlyMap<string, string>, env: Readonly<Record<string, string | undefined>>): TribAccess {
-  const password = options.get('pass') ?? (env['REDISCLI_AUTH'] || undefined)
+  const password = options.get('pass') ?? (passwordOfEnvironment(env) || undefined)
   return {
     credentials: password === undefined ? undefined : { username: options.get('user'), password },
     tls: options.has('tls') ? tlsOptions(options) : undefined,
@@ -113,7 +130,10 @@ export function accessOptions(options: ReadonlyMap<string, string>, env: Readonl
 
 function tlsOptions(options: ReadonlyMap<string, string>): TlsSettings {
   try {
-    return readTlsSettings({ caFile: options.get('cacert'), certFile: options.get('cert'), keyFile: options.get('key'), servername: options.get('sni'), insecure: options.has('insecure') })
+    return readTlsSettings({
+      caFile: options.get('cacert'), caFolder: options.get('cacertdir'), certFile: options.get('cert'), keyFile: options.get('key'), servername: options.get('sni'),
+      ciphers: options.get('tls-ciphers'), cipherSuites: options.get('tls-ciphersuites'), insecure: options.has('insecure'),
+    })
   } catch (error) {
     if (error instanceof UnreadableFile) throw new UsageError(error.message)
     throw error

@@ -9,6 +9,10 @@ export interface TribConsole {
   readonly progress?: ((progress: Progress) => void) | undefined
   /** Shows a question and reads one line; undefined if no answer will come. */
   ask(question: string): Promise<string | undefined>
+  /** The same without showing what is typed. Only a shell has it. */
+  readonly askSecret?: ((question: string) => Promise<string>) | undefined
+  /** Every subcommand runs as with --yes. */
+  readonly saysYes?: boolean | undefined
   /** Calls `stop` when the user wants to stop. The function it returns removes the listener. */
   onStop(stop: () => void): () => void
   readonly env: Readonly<Record<string, string | undefined>>

@@ -24,7 +24,8 @@ export function helpLines(): string[] {
 
 /** What `trib help NAME` prints. */
 export function subcommandHelpLines({ name, operands, summary, options }: SubcommandWords): string[] {
-  return [`Usage: slotscope trib ${name} <options> ${operands}`, '', summary, '', ...options.map((one) => asciiTrimEnd(`  ${optionText(one).padEnd(58)} ${one.meaning ?? ''}`))]
+  const width = options.reduce((most, one) => Math.max(most, optionText(one).length), 0)
+  return [`Usage: slotscope trib ${name} <options> ${operands}`, '', summary, '', ...options.map((one) => asciiTrimEnd(`  ${optionText(one).padEnd(width)}  ${one.meaning ?? ''}`))]
 }
 
 function optionText({ spellings, takesValue }: OptionSpec): string {

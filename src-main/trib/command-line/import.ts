@@ -11,7 +11,7 @@ export const importCommand: Subcommand = {
   name: 'import',
   operands: 'host:port',
   summary: "Brings a standalone server's keys into the cluster while it goes on serving. With --live, also what clients write there meanwhile.",
-  options: [option.IMPORT_FROM, option.FROM_USER, option.FROM_PASS, option.FROM_DB, option.COPY, ...LIVE_OPTIONS, ...option.MOVE_OPTIONS],
+  options: [option.IMPORT_FROM, option.FROM_USER, option.FROM_PASS, option.FROM_ASKPASS, option.FROM_DB, option.COPY, ...LIVE_OPTIONS, ...option.MOVE_OPTIONS],
   seed: 'alone',
   async run(session) {
     if (session.has('live')) return importLive(session)

@@ -1,7 +1,7 @@
 /** One option of a subcommand: all its spellings, and whether a value follows. */
 export interface OptionSpec {
   readonly name: string
-  /** redis-trib's spelling first, then redis-cli's. */
+  /** redis-trib's spelling first, then those of redis-cli and valkey-cli. */
   readonly spellings: readonly string[]
   readonly takesValue: boolean
   /** May be given several times. Words with `=` that follow belong to it, too (redis-cli's --cluster-weight). */
@@ -21,7 +21,7 @@ function own(name: string, takesValue: boolean, meaning: string): OptionSpec {
 export const REPLICAS = option('replicas', true, 'replicas for each primary')
 export const YES = option('yes', false, 'do not ask')
 export const OWNERS = option('search-multiple-owners', false, 'also look for slots and keys that several nodes have')
-export const UNREACHABLE = option('fix-with-unreachable-masters', false, 'treat the slots of unreachable primaries as lost')
+export const UNREACHABLE = option('fix-with-unreachable-masters', false, 'treat the slots of unreachable primaries as lost', ['--cluster-fix-with-unreachable-primaries'])
 export const FROM = option('from', true, 'ids of the sources, separated by commas, or all')
 export const TO = option('to', true, 'id of the target')
 export const SLOTS = option('slots', true, 'how many slots')
@@ -31,19 +31,20 @@ export const PIPELINE = option('pipeline', true, 'keys in one MIGRATE (default: 
 export const REPLACE = option('replace', false, 'overwrite keys that the target has with another value')
 export const WEIGHT: OptionSpec = { name: 'weight', spellings: ['--weight', '--cluster-weight'], takesValue: true, isRepeated: true, meaning: 'node=weight, may be repeated' }
 export const AUTO_WEIGHTS = option('auto-weights', false, 'accepted for redis-trib 3.x: every primary weighs the same')
-export const USE_EMPTY = option('use-empty-masters', false, 'also give slots to primaries that have none')
+export const USE_EMPTY = option('use-empty-masters', false, 'also give slots to primaries that have none', ['--cluster-use-empty-primaries'])
 export const SIMULATE = option('simulate', false, 'show what would be moved')
 export const THRESHOLD = option('threshold', true, 'by how many percent a primary may differ (default: 2)')
 export const BY = own('by', true, 'what to balance: slots (default), keys, memory or cpu')
-export const SLAVE: OptionSpec = { name: 'slave', spellings: ['--slave', '--cluster-slave', '--replica'], takesValue: false, meaning: 'add it as a replica' }
-export const MASTER_ID = option('master-id', true, 'id of its primary (default: the one with the fewest replicas)')
+export const SLAVE: OptionSpec = { name: 'slave', spellings: ['--slave', '--cluster-slave', '--replica', '--cluster-replica'], takesValue: false, meaning: 'add it as a replica' }
+export const MASTER_ID = option('master-id', true, 'id of its primary (default: the one with the fewest replicas)', ['--cluster-primary-id', '--cluster-primaries-id'])
 export const DRAIN = own('drain', false, 'move its slots to the other primaries first')
 export const SHUTDOWN = own('shutdown', false, 'shut down the removed node, as redis-trib did, instead of resetting it')
-export const ONLY_MASTERS: OptionSpec = { name: 'only-masters', spellings: ['--only-masters', '--cluster-only-masters'], takesValue: false, meaning: 'ask primaries only' }
+export const ONLY_MASTERS: OptionSpec = { name: 'only-masters', spellings: ['--only-masters', '--cluster-only-masters', '--cluster-only-primaries'], takesValue: false, meaning: 'ask primaries only' }
 export const ONLY_REPLICAS: OptionSpec = { name: 'only-replicas', spellings: ['--only-replicas', '--cluster-only-replicas'], takesValue: false, meaning: 'ask replicas only' }
 export const IMPORT_FROM = option('from', true, 'host:port of the standalone server')
 export const FROM_USER = option('from-user', true, 'user name at the source')
 export const FROM_PASS = option('from-pass', true, 'password at the source')
+export const FROM_ASKPASS = option('from-askpass', false, 'ask for that password')
 /** What must be given again to resume or roll back an import, because journals keep no passwords. */
 export const SOURCE_SECRETS = '--from-user and --from-pass, or SLOTSCOPE_FROM_AUTH for the password'
 export const FROM_SENTINEL = own('from-sentinel', true, 'host:port of a sentinel that watches the server to import from')
@@ -52,7 +53,7 @@ export const FROM_SENTINEL_USER = own('from-sentinel-user', true, 'user name at 
 export const FROM_SENTINEL_PASS = own('from-sentinel-pass', true, 'password at the sentinels (default: that of the source)')
 export const SENTINEL_SECRETS = '--from-sentinel-user and --from-sentinel-pass, or SLOTSCOPE_FROM_SENTINEL_AUTH for the password'
 /** Never written to a journal. */
-export const SOURCE_LOGIN: readonly OptionSpec[] = [FROM_USER, FROM_PASS, FROM_SENTINEL_USER, FROM_SENTINEL_PASS]
+export const SOURCE_LOGIN: readonly OptionSpec[] = [FROM_USER, FROM_PASS, FROM_ASKPASS, FROM_SENTINEL_USER, FROM_SENTINEL_PASS]
 export const LIVE = own('live', false, 'copy while clients go on writing, follow their changes, and switch over when you say so')
 export const COPY = option('copy', false, 'leave the keys at the source')
 export const FROM_DB = own('from-db', true, 'database at the source (default: 0)')
@@ -83,9 +84,16 @@ export const COMMON_OPTIONS: readonly OptionSpec[] = [
   { name: 'json', spellings: ['--json'], takesValue: false },
   { name: 'tls', spellings: ['--tls'], takesValue: false },
   { name: 'cacert', spellings: ['--cacert'], takesValue: true },
+  { name: 'cacertdir', spellings: ['--cacertdir'], takesValue: true },
+  { name: 'tls-ciphers', spellings: ['--tls-ciphers'], takesValue: true },
+  { name: 'tls-ciphersuites', spellings: ['--tls-ciphersuites'], takesValue: true },
   { name: 'cert', spellings: ['--cert'], takesValue: true },
   { name: 'key', spellings: ['--key'], takesValue: true },
   { name: 'sni', spellings: ['--sni'], takesValue: true },
   { name: 'insecure', spellings: ['--insecure'], takesValue: false },
   { name: 'no-auth-warning', spellings: ['--no-auth-warning'], takesValue: false },
+  // Scripts for redis-cli give these to every subcommand, also to those that have no use for them.
+  { name: 'yes', spellings: ['--cluster-yes'], takesValue: false },
+  { name: 'timeout', spellings: ['--cluster-timeout'], takesValue: true },
+  { name: 'verbose', spellings: ['--verbose'], takesValue: false },
 ]

@@ -1,5 +1,5 @@
 import { carryOutSaved, TribRefusal } from '../api.ts'
-import { parseTribArguments, seedOperand, unusedUserAdvice, UsageError } from './arguments.ts'
+import { parseTribArguments, seedOperand, subcommandFirst, type TribArguments, unknownWord, unusedUserAdvice, UsageError } from './arguments.ts'
 import type { TribConsole } from './console.ts'
 import { helpLines, SUBCOMMAND_WORDS, subcommandHelpLines } from './help.ts'
 import { SOURCE_SECRETS } from './options.ts'
@@ -8,8 +8,9 @@ import { TribSession } from './session.ts'
 import { SUBCOMMANDS } from './subcommands.ts'
 
 /** Runs a trib subcommand, from the shell or at a terminal's prompt. @returns the exit code; refusals are printed, not thrown */
-export async function runTrib(argv: readonly string[], console: TribConsole): Promise<number> {
-  if (argv.length === 0 || argv[0] === 'help') return showHelp(argv[1], console)
+export async function runTrib(words: readonly string[], console: TribConsole): Promise<number> {
+  const argv = subcommandFirst(words)
+  if (words.length === 0 || argv[0] === 'help') return showHelp(argv[1], console)
   if (argv.includes('--help')) return showHelp(argv[0], console)
   try {
     return await run(argv, console)
@@ -27,8 +28,9 @@ export async function runTrib(argv: readonly string[], console: TribConsole): Pr
 async function run(argv: readonly string[], console: TribConsole): Promise<number> {
   const [name, ...rest] = argv
   const subcommand = SUBCOMMANDS.find((candidate) => candidate.name === name)
-  if (subcommand === undefined) throw new UsageError(`Unknown trib subcommand '${name}'`)
-  const args = parseTribArguments(subcommand, rest)
+  if (name === undefined) throw new UsageError('trib needs a subcommand')
+  if (subcommand === undefined) throw unknownWord(`Unknown trib subcommand '${name}'`, name, SUBCOMMAND_WORDS.map((one) => one.name))
+  const args = await withAnswers(parseTribArguments(subcommand, rest), console)
   const session = new TribSession(args, console)
   try {
     const planFile = args.options.get('plan')
@@ -40,6 +42,15 @@ async function run(argv: readonly string[], console: TribConsole): Promise<numbe
   } finally {
     session.close()
   }
+}
+
+/** Adds the options that come from the console: passwords that it is to ask for, and a standing yes. */
+async function withAnswers(args: TribArguments, { askSecret, saysYes }: TribConsole): Promise<TribArguments> {
+  const options = new Map(args.options)
+  if (saysYes === true) options.set('yes', '')
+  if (askSecret !== undefined && options.has('askpass')) options.set('pass', await askSecret('Please input password: '))
+  if (askSecret !== undefined && options.has('from-askpass')) options.set('from-pass', await askSecret('Please input import source node password: '))
+  return { ...args, options }
 }
 
 /** Resuming or rolling back an import needs the source's password again. */

@@ -2,6 +2,7 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { KeyFile } from '../backup/backup-folder.ts'
 import { filesToRestore } from '../backup/files-to-restore.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
+import { checkSnapshot } from '../backup/snapshot-backup.ts'
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import { loadCluster, type ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
@@ -58,15 +59,16 @@ export async function restoreAsOperation(request: RestoreRequest & ChangeRequest
 async function restoreInto(view: ClusterView, files: readonly KeyFile[], request: RestoreRequest): Promise<KeyRestorer> {
   const { findings } = reportCheck(view, request)
   if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
-  await refuseMissingDatabases(view, files)
+  const databases: number[] = []
+  for (const { name, database } of files) databases.push(...(database === 'snapshot' ? await checkSnapshot(request.folder, name, request.onEvent) : [database]))
+  await refuseMissingDatabases(view, new Set(databases))
   const restorer = new KeyRestorer(view.loaded, request)
   await restorer.restoreFiles(request.folder, files)
   return restorer
 }
 
 /** Checked before anything is written, because a key in the wrong database is worse than none. */
-async function refuseMissingDatabases(view: ClusterView, files: readonly KeyFile[]): Promise<void> {
-  const databases = new Set(files.map(({ database }) => database))
+async function refuseMissingDatabases(view: ClusterView, databases: ReadonlySet<number>): Promise<void> {
   for (const { node, myself } of view.loaded) {
     if (myself.role === 'replica') continue
     for (const database of databases) {

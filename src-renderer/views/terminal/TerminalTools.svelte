@@ -12,7 +12,7 @@
   const TARGETS: readonly Target[] = ['node', 'masters', 'replicas', 'all']
   const MODES: readonly OutputMode[] = ['standard', 'table', 'json', 'raw', 'csv', 'quoted-json']
   const words = $derived(
-    ({ stream: text.streaming, command: text.waiting, several: text.waiting, trib: text.operation, question: text.question } as Record<string, string>)[doing.activity],
+    ({ stream: text.streaming, command: text.waiting, several: text.waiting, trib: text.operation, tool: text.tool, question: text.question } as Record<string, string>)[doing.activity],
   )
 
   function chooseTarget(event: Event & { currentTarget: HTMLSelectElement }) {

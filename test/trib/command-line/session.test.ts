@@ -93,7 +93,7 @@ describe('a change', () => {
 })
 
 it('no password is part of the command line that a journal keeps', () => {
-  const secrets = importCommand.options.filter(({ name }) => name.endsWith('pass')).flatMap(({ spellings }) => [spellings[0]!, 'secret'])
+  const secrets = importCommand.options.filter(({ name, takesValue }) => takesValue && name.endsWith('pass')).flatMap(({ spellings }) => [spellings[0]!, 'secret'])
   expect(secrets).toContain('--from-sentinel-pass')
   expect(plainWords(parseTribArguments(importCommand, ['--live', '--pass', 'secret', ...secrets, 'a:1']))).toEqual(['import', '--live', 'a:1'])
 })

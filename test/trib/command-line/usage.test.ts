@@ -5,7 +5,7 @@ const SEED = '127.0.0.1:7001'
 
 describe('what was typed wrong', () => {
   it.each([
-    ['chek', "Unknown trib subcommand 'chek'"],
+    ['chek', "Unknown trib subcommand 'chek'. Did you mean check?"],
     [`add-node ${SEED}`, 'trib add-node needs the new node and a node of the cluster'],
     [`reshard --ranges 5-16384 --to a ${SEED}`, "Invalid value '5-16384' for --ranges: give slots from 0 to 16383, as 0-99,300"],
     [`reshard --ranges 5-4 --to a ${SEED}`, "Invalid value '5-4' for --ranges: give slots from 0 to 16383, as 0-99,300"],
@@ -68,8 +68,8 @@ describe('the help', () => {
       '',
       'Sends one command to every node.',
       '',
-      '  --only-masters, --cluster-only-masters                     ask primaries only',
-      '  --only-replicas, --cluster-only-replicas                   ask replicas only',
+      '  --only-masters, --cluster-only-masters, --cluster-only-primaries  ask primaries only',
+      '  --only-replicas, --cluster-only-replicas                          ask replicas only',
     ])
   })
 })

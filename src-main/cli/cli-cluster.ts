@@ -1,0 +1,18 @@
+import { textFromRawBytes } from '../engine/text.ts'
+import { linkAccess } from './cli-link.ts'
+import { commandArguments } from './cli-once.ts'
+import type { CliOptions } from './cli-options.ts'
+import type { CliIo } from './io.ts'
+import { tribCommand } from './trib.ts'
+
+/** redis-cli asks nothing before these, so scripts have no answer ready. */
+const UNASKED = ['del-node', 'import', 'set-timeout']
+
+/** `slotscope cli --cluster …` is `slotscope trib …` with the connection options and exit codes of redis-cli. */
+export async function runClusterManager(subcommand: string, options: CliOptions, io: CliIo): Promise<number> {
+  const words = (await commandArguments(options, io)).map(textFromRawBytes)
+  // With an option of trib's own, such as --drain or --live, it is no script for redis-cli.
+  const isUnasked = UNASKED.includes(subcommand) && words.every((word) => !word.startsWith('--') || word.startsWith('--cluster-'))
+  const exitCode = await tribCommand([subcommand, ...words, ...(isUnasked ? ['--cluster-yes'] : [])], io, linkAccess(options))
+  return Math.min(exitCode, 1)
+}

@@ -1,0 +1,55 @@
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { textFromBytes } from '../../engine/text.ts'
+import { parseClusterNodes } from '../../explorer/cluster-nodes-text.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { fieldMap } from '../../explorer/key-spec.ts'
+import { preferredEndpointType, withPreferredEndpoints } from '../../explorer/preferred-endpoints.ts'
+import { ToolFailure, type ToolRun } from './tool.ts'
+
+/** The nodes that a tool works on. */
+export interface ToolNodes {
+  /** The primaries of a cluster, that of the named node's shard first. Otherwise the named node. */
+  readonly addresses: readonly NodeAddress[]
+  /** Changes when slots change hands; undefined if this is one node by itself. */
+  readonly layout: string | undefined
+}
+
+/** @throws ToolFailure if it is a cluster whose nodes can't be listed: a part must not pass for the whole. ConnectFailure */
+export async function toolNodes({ client, options }: ToolRun): Promise<ToolNodes> {
+  const seed = client.current
+  const alone = { addresses: [seed], layout: undefined }
+  const connection = await client.currentConnection()
+  if (options.thisNodeOnly) {
+    // A replica in a cluster shows its keys only after this. Other servers refuse it, which does no harm.
+    await connection.send(['READONLY'])
+    return alone
+  }
+  const info = replyBytes(await connection.send(['INFO', 'cluster']))
+  if (info?.includes('cluster_enabled:1') === false) return alone
+  const nodes = await connection.send(['CLUSTER', 'NODES'])
+  if (nodes.type === 'error') {
+    // A user who may send neither learns from HELLO what kind of server this is.
+    if (info === undefined && !isClusterHello(await connection.send(['HELLO']))) return alone
+    throw new ToolFailure(`Cannot list the nodes of the cluster: ${nodes.message}\n--this-node uses only the node that you named.`)
+  }
+  const listed = parseClusterNodes(textFromBytes(replyBytes(nodes) ?? ''))
+  const lines = withPreferredEndpoints(listed, preferredEndpointType(await connection.send(['CLUSTER', 'SLOTS']), listed), seed)
+  const myself = lines.find(({ flags }) => flags.has('myself'))
+  // A primary without slots has keys while it imports its first slot. One that has failed was replaced.
+  const primaries = lines.filter(({ role, slotRanges, flags }) => role === 'primary' && (slotRanges.length > 0 || !['fail', 'fail?', 'noaddr', 'handshake'].some((flag) => flags.has(flag))))
+  const rankOf = ({ nodeId, slotRanges }: (typeof lines)[number]): number => (nodeId === (myself?.primaryId ?? myself?.nodeId) ? -1 : (slotRanges[0]?.[0] ?? Number.MAX_SAFE_INTEGER))
+  if (primaries.length === 0) return alone
+  primaries.sort((a, b) => rankOf(a) - rankOf(b))
+  return { addresses: primaries.map((line) => (line === myself ? seed : line.address)), layout: primaries.map(({ slotRanges }) => slotRanges.join()).join(' ') }
+}
+
+function isClusterHello(reply: RespValue): boolean {
+  return replyBytes(fieldMap(reply).get('mode')) === 'cluster'
+}
+
+/** Primaries are read one after the other, so a key that moves meanwhile may be seen twice or never. @returns whether it warned */
+export async function warnIfSlotsMoved(run: ToolRun, before: ToolNodes): Promise<boolean> {
+  if (before.layout === undefined || (await toolNodes(run)).layout === before.layout) return false
+  run.problem('Warning: slots moved meanwhile, so keys may be missing or there twice.\n')
+  return true
+}

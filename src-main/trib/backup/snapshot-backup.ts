@@ -1,0 +1,82 @@
+import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { DumpCutter } from '../../engine/replication/rdb/dump-cutter.ts'
+import { textOfFile } from '../../explorer/user-text.ts'
+import type { TribListener } from '../event.ts'
+import { TribRefusal } from '../refusal.ts'
+import type { KeyBatch } from './stored-key.ts'
+
+/* Backups that consist of RDB files: those of `redis-cli --cluster backup` and of `slotscope cli --rdb`, or files copied from servers. */
+
+const LAYOUT = 'nodes.json'
+const OF_A_NODE = /^(redis|valkey)-node-.*-[0-9a-f]{40}\.rdb$/
+const BATCH_KEYS = 500
+
+function isSnapshot(name: string): boolean {
+  // macOS leaves `._dump.rdb` beside a file that it copies.
+  return /^[^.].*\.rdb$/i.test(name)
+}
+
+/**
+ * The snapshots to restore from a folder. redis-cli writes its list of nodes last, and leaves the files of earlier primaries where they are.
+ * Those would bring back old keys. @throws TribRefusal
+ */
+export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribListener): string[] {
+  const names = readdirSync(folder).filter(isSnapshot).sort()
+  if (!names.some((name) => OF_A_NODE.test(name))) return names
+  const ids = primaryIdsIn(folder)
+  const newestFirst = names.toSorted((a, b) => statSync(join(folder, b)).mtimeMs - statSync(join(folder, a)).mtimeMs)
+  const current = ids.flatMap((id) => newestFirst.find((name) => name.endsWith(`-${id}.rdb`)) ?? [])
+  const lack = ids.length === 0 ? `${LAYOUT} is missing or damaged` : `it has files of ${current.length} of its ${ids.length} primaries`
+  if (!isPartial && (ids.length === 0 || current.length < ids.length)) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} is not whole: ${lack}. --partial restores what it holds.`])
+  if (ids.length === 0) return names
+  for (const name of names) if (!current.includes(name)) onEvent({ kind: 'warning', text: `${name} is no part of the last backup in this folder, and is left out.` })
+  return current
+}
+
+/** Read as text, because redis-cli doesn't always write valid JSON. */
+function primaryIdsIn(folder: string): string[] {
+  const path = join(folder, LAYOUT)
+  const text = existsSync(path) ? readable(LAYOUT, () => textOfFile(readFileSync(path))) : ''
+  if (!/\}[ \t-\r]*\][ \t-\r]*$/.test(text)) return []
+  return Array.from(text.matchAll(/"name": *"([0-9a-f]{40})"[^{}]*?"replicate": *null/g), (match) => match[1]!)
+}
+
+/** Reads a snapshot to its end, where its checksum is. @returns the databases that it has keys of @throws TribRefusal */
+export async function checkSnapshot(folder: string, name: string, onEvent: TribListener): Promise<number[]> {
+  onEvent({ kind: 'step', text: `Checking ${name}` })
+  const cutter = new DumpCutter()
+  const databases = new Set<number>()
+  for await (const { database } of readSnapshot(folder, name, cutter)) databases.add(database)
+  if (cutter.functionCount > 0) onEvent({ kind: 'warning', text: `${name} also has ${cutter.functionCount} function libraries. Only keys are restored: load those with FUNCTION LOAD.` })
+  return [...databases]
+}
+
+/** @throws TribRefusal */
+export async function* readSnapshot(folder: string, name: string, cutter = new DumpCutter()): AsyncGenerator<KeyBatch> {
+  const path = join(folder, name)
+  try {
+    const { mtimeMs } = statSync(path)
+    for await (const dumped of cutter.keysIn(createReadStream(path))) {
+      const madeAtMs = cutter.madeAtMs ?? Math.floor(mtimeMs)
+      for (const [database, own] of Map.groupBy(dumped, (one) => one.database)) {
+        const keys = own.map(({ key, dump, expiresAtMs }) => ({ key, dump, endsAtMs: expiresAtMs, ttlMs: expiresAtMs === undefined ? 0 : Math.max(1, expiresAtMs - madeAtMs) }))
+        for (let at = 0; at < keys.length; at += BATCH_KEYS) yield { database, keys: keys.slice(at, at + BATCH_KEYS) }
+      }
+    }
+  } catch (error) {
+    throw unreadable(name, error)
+  }
+}
+
+function readable<T>(name: string, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    throw unreadable(name, error)
+  }
+}
+
+function unreadable(name: string, error: unknown): TribRefusal {
+  return new TribRefusal('BAD_ARGUMENT', [`[ERR] ${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`])
+}

@@ -1,0 +1,56 @@
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { Crc64 } from '../../../src-main/engine/replication/rdb/crc64.ts'
+import { filesToRestore } from '../../../src-main/trib/backup/files-to-restore.ts'
+import { checkSnapshot, readSnapshot } from '../../../src-main/trib/backup/snapshot-backup.ts'
+import type { KeyBatch } from '../../../src-main/trib/backup/stored-key.ts'
+import type { TribEvent } from '../../../src-main/trib/event.ts'
+
+let folder: string
+let events: TribEvent[]
+beforeEach(() => void ([folder, events] = [mkdtempSync(join(tmpdir(), 'slotscope-snapshots-')), []]))
+afterEach(() => rmSync(folder, { recursive: true }))
+
+const save = (name: string, content: string | Buffer = ''): void => writeFileSync(join(folder, name), content, 'latin1')
+const chosen = (isPartial = false): string[] => filesToRestore({ folder, isPartial }, (event) => events.push(event)).map(({ name }) => name)
+const fileOf = (node: string, port = 7000): string => `redis-node-10.0.0.1-${port}-${node.repeat(40)}.rdb`
+const LAYOUT = JSON.stringify([['c', 'a'], ['a'], ['b']].map(([node, primary]) => ({ name: node!.repeat(40), port: 7000, replicate: primary?.repeat(40) ?? null })), undefined, 2)
+const sealed = (bytes: string): string => bytes + new Crc64().update(Buffer.from(bytes, 'latin1')).littleEndian().toString('latin1')
+
+it('a backup of plain RDB files takes all, unless trib has a backup of its own there', () => {
+  for (const name of ['b.rdb', 'A.RDB', '._b.rdb', 'c.rdb.part']) save(name)
+  expect(chosen()).toEqual(['A.RDB', 'b.rdb'])
+  save('keys-a.jsonl')
+  expect(chosen()).toEqual(['keys-a.jsonl'])
+})
+
+it.each([LAYOUT, Buffer.from(`\ufeff${LAYOUT.replaceAll('\n', '\r\n')}\r\n`, 'utf16le'), JSON.stringify(JSON.parse(LAYOUT))])('a backup of redis-cli leaves out what earlier backups left there (%#)', (layout) => {
+  for (const name of [fileOf('a', 6000), fileOf('a'), fileOf('b'), fileOf('c'), 'x.rdb']) save(name)
+  utimesSync(join(folder, fileOf('a', 6000)), 1, 1)
+  save('nodes.json', layout)
+  expect(chosen()).toEqual([fileOf('a'), fileOf('b')])
+  expect(events).toEqual([fileOf('a', 6000), fileOf('c'), 'x.rdb'].map((name) => ({ kind: 'warning', text: `${name} is no part of the last backup in this folder, and is left out.` })))
+})
+
+it.each([[undefined, 'nodes.json is missing or damaged'], [LAYOUT.slice(0, -2), 'nodes.json is missing or damaged'], [LAYOUT, 'it has files of 1 of its 2 primaries']])('a backup that is not whole needs --partial (%#)', (layout, lack) => {
+  save(fileOf('a'))
+  if (layout !== undefined) save('nodes.json', layout)
+  expect(chosen).toThrow(`is not whole: ${lack}.`)
+  expect(chosen(true)).toEqual([fileOf('a')])
+})
+
+it('a snapshot gives keys in batches by database, with the time they had left when it was made', async () => {
+  save('d.rdb', sealed(`REDIS0010\xfa\x05ctime\x012\xf5\x01f\xfd\x05\0\0\0\0\x01k\x01v\xfe\x03${'\0\x01n\x01v'.repeat(1000)}\xff`))
+  const batches: KeyBatch[] = await Readable.from(readSnapshot(folder, 'd.rdb')).toArray()
+  expect(batches.map(({ database, keys }) => [database, keys.length, keys[0]!.ttlMs, keys[0]!.endsAtMs])).toEqual([[0, 1, 3000, 5000], [3, 500, 0, undefined], [3, 500, 0, undefined]])
+  expect(await checkSnapshot(folder, 'd.rdb', (event) => events.push(event))).toEqual([0, 3])
+  expect(events).toEqual([{ kind: 'step', text: 'Checking d.rdb' }, { kind: 'warning', text: expect.stringContaining('d.rdb also has 1 function libraries') }])
+})
+
+it('a snapshot that is damaged is refused by name', async () => {
+  save('d.rdb', sealed('REDIS0010\0\x01k\x01v\xff').replace('v', 'w'))
+  await expect(checkSnapshot(folder, 'd.rdb', () => undefined)).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('d.rdb cannot be read: Wrong RDB checksum') })
+})
