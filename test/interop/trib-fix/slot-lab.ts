@@ -62,16 +62,18 @@ export class SlotLab {
   }
 
   /** `role` says that the slot is its own, whoever else does. */
-  async claim(role: Role): Promise<void> {
-    await this.at(role, 'cluster', 'delslots', this.slot)
-    await this.at(role, 'cluster', 'addslots', this.slot)
+  async claim(role: Role, slot = this.slot): Promise<void> {
+    // In one step, or a heartbeat between the two gives the slot back.
+    for (const command of [['multi'], ['cluster', 'delslots', slot], ['cluster', 'addslots', slot]]) await this.at(role, ...command)
+    const [, added] = (await this.at(role, 'exec')) as unknown[]
+    if (added instanceof Error) throw added
   }
 
   /** The owner and `a` both serve the next slot, too, each with a key of its own. */
   async claimNeighbour(): Promise<void> {
     for (const role of ROLES) await this.at(role, 'cluster', 'delslots', this.slot + 1)
     for (const role of ['o', 'a'] as const) {
-      await this.at(role, 'cluster', 'addslots', this.slot + 1)
+      await this.claim(role, this.slot + 1)
       await this.at(role, 'set', `{${tagOfSlot(this.slot + 1)}}:${role}`, role)
     }
     this.neighbourKeys = 2
