@@ -76,7 +76,7 @@ export const changesEn = {
       clusterClients: 'Applications need a cluster client afterwards. Keys that one command uses together need the same hash tag.',
       scanned: 'The primaries have more to do, and go on serving. Each key is saved as it is when its turn comes, so this is not a snapshot of one moment.',
       kept: 'Keys that the cluster has already stay as they are.',
-      overwritten: 'Keys that the cluster has already get their value from the backup. Their present values are saved first, and can be restored like a backup.',
+      overwritten: 'Keys that the cluster has already get their value from the backup. Their present values are saved first, and can be restored like a backup. What clients write to them during the restore may be lost.',
       nothing: 'Nothing.',
     },
     bigKey: (key: string, slot: number, node: string, bytes: number, ms: number) => `“${key}” (${formatBytes(bytes)}, slot ${slot}) stops ${node} and its new node for about ${formatDuration(ms)}.`,

@@ -76,7 +76,7 @@ export const changesZh: Wording<typeof changesEn> = {
       clusterClients: '之后应用需要使用集群客户端。同一条命令中的多个键需要有相同的哈希标签。',
       scanned: '主节点的负载会增加，但服务不中断。每个键按读到它时的值保存，因此这不是某一时刻的快照。',
       kept: '集群中已有的键保持不变。',
-      overwritten: '集群中已有的键会改为备份中的值。它们现在的值会先保存下来，可以像备份一样恢复。',
+      overwritten: '集群中已有的键会改为备份中的值。它们现在的值会先保存下来，可以像备份一样恢复。恢复期间客户端写入这些键的内容可能丢失。',
       nothing: '不会注意到任何变化。',
     },
     bigKey: (key, slot, node, bytes, ms) => `“${key}”（${formatBytes(bytes)}，槽 ${slot}）会使 ${node} 和它的新节点停顿约 ${formatDuration(ms)}。`,
