@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Decides which Node runs Slotscope, and does nothing else. This is plain JavaScript, so that any Node since 18 can parse it.
+// Decides which Node runs Slotscope, and starts it. This is plain JavaScript, so that any Node since 18 can parse it.
 // If this Node is new enough, Slotscope runs in this process: that is quicker, and whoever starts `slotscope node` gets the server's own pid.
 import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -14,11 +14,19 @@ function fits(version) {
   return major > LEAST_NODE[0] || (major === LEAST_NODE[0] && minor >= LEAST_NODE[1])
 }
 
+/** Node 22 and later can keep compiled code. Its usual place is in /tmp, where another user could have prepared it. */
+function keepCompiledCode() {
+  const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env
+  const folder = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, process.platform === 'darwin' ? 'Library/Caches' : '.cache'))
+  if (folder && existsSync(dirname(folder))) process.getBuiltinModule?.('node:module').enableCompileCache?.(join(folder, 'slotscope'))
+}
+
 async function start() {
   if (!existsSync(join(built, 'cli.js'))) {
     process.stderr.write('slotscope: not built yet: run `npm run build` first\n')
     process.exitCode = 1
   } else if (fits(process.versions.node)) {
+    keepCompiledCode()
     await import(pathToFileURL(join(built, 'cli.js')).href)
   } else {
     const { runWithNewerNode } = await import(pathToFileURL(join(built, 'newer-node.js')).href)

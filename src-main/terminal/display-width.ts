@@ -1,4 +1,5 @@
-const GRAPHEMES = new Intl.Segmenter(undefined, { granularity: 'grapheme' })
+/** Made at its first use: that takes longer than a short command does. */
+let segmenter: Intl.Segmenter | undefined
 const PLAIN_ASCII = /^[\x20-\x7e]*$/
 const ZERO_WIDTH = /^[\p{Mn}\p{Me}\p{Cf}]$/u
 const WIDE_EMOJI = /^\p{Emoji_Presentation}$/u
@@ -29,7 +30,7 @@ export function displayWidth(text: string): number {
 /** Splits a text into characters as a reader sees them: combining marks stay with their base character. */
 export function graphemes(text: string): string[] {
   if (PLAIN_ASCII.test(text)) return text.split('')
-  return Array.from(GRAPHEMES.segment(text), (part) => part.segment)
+  return Array.from(segments(text), (part) => part.segment)
 }
 
 /** The offset where the character before `at` starts; 0 at the start of the text. */
@@ -40,7 +41,7 @@ export function previousBoundary(text: string, at: number): number {
 
 /** The offset where the character at `at` ends; the text's length at its end. */
 export function nextBoundary(text: string, at: number): number {
-  const [first] = GRAPHEMES.segment(text.slice(at))
+  const [first] = segments(text.slice(at))
   return at + (first?.segment.length ?? 0)
 }
 
@@ -55,4 +56,8 @@ export function cutToWidth(text: string, columns: number): string {
     cut += char
   }
   return cut
+}
+
+function segments(text: string): Intl.Segments {
+  return (segmenter ??= new Intl.Segmenter(undefined, { granularity: 'grapheme' })).segment(text)
 }

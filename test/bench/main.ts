@@ -4,6 +4,7 @@ import { failover } from './failover.ts'
 import { hundred } from './hundred.ts'
 import { launch } from './launch.ts'
 import { memory } from './memory.ts'
+import { moves } from './moves.ts'
 import { path } from './path.ts'
 import { router } from './router.ts'
 import { start } from './start.ts'
@@ -12,7 +13,7 @@ import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves }
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]

@@ -6,6 +6,7 @@ import { CHROMIUM, screenshot, terminalText } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
 import { seriousFindings } from './accessible.ts'
+import { picturesOf } from './pictures-of.ts'
 import { startSandbox, type, Workbench } from './workbench.ts'
 
 /** A day at the prompt: completion, history, a paste, streams, several nodes, formats, and an operation. */
@@ -172,6 +173,18 @@ describe.skipIf(isMissing(CHROMIUM, 'the terminal in a real browser'))('the term
     await page.keyboard.press('Enter')
     await shows('[OK] All 16384 slots covered.')
     await page.getByTestId('terminal-target').selectOption('node')
+  })
+
+  it('runs the tools of redis-cli on all primaries, with progress and a stop', async () => {
+    await page.locator('[data-testid=terminal]:visible').click()
+    for (const key of ['a', 'b', 'c']) await type(page, `eval "for i = 1, 300 do redis.call('set', KEYS[1] .. i, i) end" 1 tool{${key}}`)
+    await type(page, '--bigkeys --pattern tool*')
+    await shows('900 strings with 2376 bytes')
+    await type(page, '--scan --pattern tool* -i 1')
+    await shows(/% {2}\d+ of \d+ keys/)
+    await picturesOf(page, 'terminal-tool')
+    await page.getByTestId('terminal-stop').click()
+    await shows(/\^C[^]*> ?$/)
   })
 
   it('complained of nothing', () => {
