@@ -14,6 +14,10 @@ export interface NodeOptions {
   readonly log?: (level: LogLevel, message: Bytes, logfile: Bytes) => void
   /** The node found itself broken, and is already down. */
   readonly onCrash?: (reason: string) => void
+  /** SHUTDOWN or a signal asks the node to stop. It may still wait for replicas, and save. */
+  readonly onStopping?: () => void
+  /** The service manager that watches the process, for INFO. */
+  readonly supervisor?: string | undefined
   /** The node stopped cleanly, through SHUTDOWN or `stop`. */
   readonly onShutdown?: () => void
   /** Gets cluster events as this node sees them. */

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { ClusterRuntime } from './bus/cluster-runtime.ts'
+import type { BusTls } from './bus/links.ts'
 import { bindAddresses } from './client/bind-addresses.ts'
 import { type ClusterConfig, defaultClusterConfig } from './cluster/config.ts'
 import type { NodeEffect, ObserverEffect } from './cluster/effects.ts'
@@ -18,17 +19,31 @@ const CLUSTER_DIRECTIVES = [
   'cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-allow-reads-when-down', 'cluster-allow-pubsubshard-when-down',
   'cluster-allow-replica-migration', 'cluster-migration-barrier', 'cluster-replica-validity-factor', 'cluster-replica-no-failover',
   'repl-ping-replica-period', 'cluster-preferred-endpoint-type', 'cluster-announce-ip', 'cluster-announce-port',
-  'cluster-announce-bus-port', 'cluster-announce-hostname',
+  'cluster-announce-bus-port', 'cluster-announce-hostname', 'cluster-announce-tls-port', 'port', 'tls-port', 'tls-cluster', 'tls-replication',
 ] as const
 
-/** The bus port: `cluster-port`, or the client port plus 10000 (clusterInit). */
-export function busPortOf(config: Config): number {
-  return config.integer('cluster-port') || config.integer('port') + 10000
+/** The settings of the two client ports. First comes the one of the same kind as the bus. */
+function portNamesOf(config: Config): readonly [first: string, second: string] {
+  return config.boolean('tls-cluster') ? ['tls-port', 'port'] : ['port', 'tls-port']
 }
 
-function clusterConfigOf(config: Config): ClusterConfig {
+/** The bus port: `cluster-port`, or the first client port plus 10000 (clusterInit). @throws ConfigError if the node only has the second */
+function busPortOf(config: Config): number {
+  const [first, second] = portNamesOf(config)
+  if (config.integer(first) === 0 && config.integer(second) !== 0 && config.integer('cluster-port') === 0) {
+    throw new ConfigError(`With tls-cluster ${config.get('tls-cluster')}, other nodes know this one by its ${first}, which is 0. Set ${first}, or change tls-cluster.`)
+  }
+  return config.integer('cluster-port') || config.integer(first) + 10000
+}
+
+/** @param busPort as at the start: the bus doesn't move with the client port */
+function clusterConfigOf(config: Config, busPort: number): ClusterConfig {
+  const [first, second] = portNamesOf(config)
   return {
-    ...defaultClusterConfig(config.integer('port'), busPortOf(config)),
+    ...defaultClusterConfig(config.integer(first), busPort),
+    secondPort: config.integer(`cluster-announce-${second}`) || config.integer(second),
+    isTls: config.boolean('tls-cluster'),
+    isReplicationTls: config.boolean('tls-replication'),
     nodeTimeoutMs: config.integer('cluster-node-timeout'),
     requireFullCoverage: config.boolean('cluster-require-full-coverage'),
     allowReadsWhenDown: config.boolean('cluster-allow-reads-when-down'),
@@ -40,7 +55,7 @@ function clusterConfigOf(config: Config): ClusterConfig {
     replPingReplicaPeriodSeconds: config.integer('repl-ping-replica-period'),
     preferredEndpointType: config.get('cluster-preferred-endpoint-type') as ClusterConfig['preferredEndpointType'],
     announceIp: config.get('cluster-announce-ip'),
-    announcePort: config.integer('cluster-announce-port'),
+    announcePort: config.integer(`cluster-announce-${first}`),
     announceBusPort: config.integer('cluster-announce-bus-port'),
     announceHostname: config.get('cluster-announce-hostname'),
   }
@@ -81,7 +96,8 @@ export async function openClusterSide(opts: {
   const { node } = opts
   const { config, clock, random, disk } = node
   const configFile = config.get('cluster-config-file')
-  const opened = openCluster({ config: clusterConfigOf(config), facts: factsOf(node), conf: disk.read(configFile) }, { nowMs: clock.nowMs(), random })
+  const busPort = busPortOf(config)
+  const opened = openCluster({ config: clusterConfigOf(config, busPort), facts: factsOf(node), conf: disk.read(configFile) }, { nowMs: clock.nowMs(), random })
   if (!opened.ok) throw new ConfigError(`Unrecoverable error: corrupted cluster config file ${configFile}: ${opened.problem}`)
   let held: (NodeEffect | ObserverEffect)[] | undefined = []
   const cluster = new ClusterRuntime({
@@ -91,7 +107,8 @@ export async function openClusterSide(opts: {
     disk,
     configFile,
     bindHost: bindAddresses(config.get('bind'))[0]?.host ?? '127.0.0.1',
-    busPort: busPortOf(config),
+    busPort,
+    tls: busTlsOf(node),
     sendBufferLimitBytes: config.memoryBytes('cluster-link-sendbuf-limit'),
     apply: (effect) => {
       if (held !== undefined && WAITS_FOR_DATASET.has(effect.kind)) held.push(effect)
@@ -103,9 +120,9 @@ export async function openClusterSide(opts: {
   await cluster.listen()
   cluster.apply(opened.first)
   for (const warning of opened.warnings) node.log('warning', warning)
-  for (const directive of CLUSTER_DIRECTIVES) config.onChange(directive, () => cluster.configure(clusterConfigOf(config)))
+  for (const directive of CLUSTER_DIRECTIVES) config.onChange(directive, () => cluster.configure(clusterConfigOf(config, busPort)))
   config.onChange('cluster-link-sendbuf-limit', () => cluster.setSendBufferLimit(config.memoryBytes('cluster-link-sendbuf-limit')))
-  node.log('notice', `Node id ${cluster.core.myself.id}, cluster bus on port ${busPortOf(config)}`)
+  node.log('notice', `Node id ${cluster.core.myself.id}, cluster bus on port ${busPort}`)
   return {
     cluster,
     begin() {
@@ -115,6 +132,15 @@ export async function openClusterSide(opts: {
       cluster.startCron()
       cluster.step({ kind: 'data-loaded' })
     },
+  }
+}
+
+function busTlsOf(node: NodeServices): BusTls {
+  return {
+    isOn: () => node.config.boolean('tls-cluster'),
+    options: () => node.tls.forBus,
+    dial: node.tls.dialler('tls-cluster'),
+    onRefused: (reason) => node.log('verbose', `Error accepting cluster node connection: ${reason}`),
   }
 }
 
@@ -170,7 +196,7 @@ function refuseBlockedElsewhere({ blockedClients, cluster, commands }: NodeServi
   blockedClients.refuseWhere((client, firstKey) => {
     const isWrite = commands.get(client.lastCommand)?.flags.includes('write') !== false
     const redirection = routeBlocked(core, keySlot(firstKey), { isReadonlyClient: client.isReadonlyMode, isWrite })
-    return redirection && redirectText(core.config, redirection)
+    return redirection && redirectText(core.config, redirection, client.isTls)
   })
 }
 

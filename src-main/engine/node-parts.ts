@@ -16,6 +16,7 @@ import type { AnyCommand } from './commands/any-command.ts'
 import { type CommandContext, contextOf } from './commands/context.ts'
 import { CommandTable } from './commands/table.ts'
 import type { Config } from './config/config.ts'
+import { mainPortOf } from './config/own-ports.ts'
 import { CommandLatencies } from './diagnostics/command-latencies.ts'
 import { DebugSwitches } from './diagnostics/debug-switches.ts'
 import { LatencyMonitor } from './diagnostics/latency-monitor.ts'
@@ -27,7 +28,6 @@ import { type Destinations, Propagation } from './dispatch/propagation.ts'
 import { RedirectRules } from './dispatch/redirect.ts'
 import { Evictor } from './eviction/evictor.ts'
 import { UsedMemory } from './eviction/used-memory.ts'
-import { dial } from './dial.ts'
 import type { NodeOptions } from './embedded-node.ts'
 import { DatasetClock } from './keyspace/dataset-clock.ts'
 import type { Keyspace } from './keyspace/keyspace.ts'
@@ -49,6 +49,7 @@ import type { Clock } from './ports/clock.ts'
 import { folderDisk } from './ports/folder-disk.ts'
 import type { Random } from './ports/random.ts'
 import { systemClock } from './ports/system-clock.ts'
+import { systemConfigFiles } from './ports/system-config-files.ts'
 import { systemRandom } from './ports/system-random.ts'
 import { KeyspaceNotifications } from './pubsub/keyspace-notifications.ts'
 import { type ChannelKind, PubSub } from './pubsub/pubsub.ts'
@@ -61,6 +62,7 @@ import { hiddenCommands } from './slot-migration/dialects.ts'
 import { SlotMigrations } from './slot-migration/slot-migrations.ts'
 import { NodeStats } from './stats.ts'
 import type { DispatchTap } from './tap.ts'
+import { NodeTls } from './tls/node-tls.ts'
 import { Tracking } from './tracking/tracking.ts'
 import { WatchedKeys } from './transactions/watched-keys.ts'
 
@@ -79,6 +81,7 @@ export class NodeParts implements NodeServices {
   readonly random: Random
   readonly disk: AppendDisk
   readonly config: Config
+  readonly tls: NodeTls
   readonly databases: readonly Keyspace[]
   readonly commands: CommandTable<CommandContext>
   readonly acl: Acl
@@ -102,11 +105,11 @@ export class NodeParts implements NodeServices {
   readonly persistence: RdbPersistence
   readonly appendOnlyFile: AppendOnlyFile
   readonly migrationTargets: MigrationTargets
-  readonly slotMigrations: SlotMigrations = new SlotMigrations(this, dial, (run) => setImmediate(run))
+  readonly slotMigrations: SlotMigrations
   readonly scripting: Scripting = new Scripting(this)
   readonly runId: string
   readonly startedAtMs: number
-  readonly port: number
+  readonly supervisor: string | undefined
   cluster: ClusterRuntime | undefined
   sentinel: SentinelRuntime | undefined
   readonly startupLoad: StartupLoad
@@ -129,7 +132,9 @@ export class NodeParts implements NodeServices {
     this.disk = (options.disk ?? folderDisk)(() => config.get('dir'))
     this.runId = this.random.hex(40)
     this.startedAtMs = this.clock.nowMs()
-    this.port = config.integer('port')
+    this.supervisor = options.supervisor
+    this.tls = new NodeTls(config, systemConfigFiles())
+    this.slotMigrations = new SlotMigrations(this, this.tls.dialler('tls-cluster'), (run) => setImmediate(run))
     const { specs, catalogue } = commandsOf(config)
     this.commands = new CommandTable(specs, config.renamedCommands, hiddenCommands(config))
     this.acl = new Acl(catalogue, config)
@@ -152,8 +157,8 @@ export class NodeParts implements NodeServices {
       onWritten: () => this.clientPort.releaseReplies(),
     })
     this.startupLoad = startupLoadOf(this, () => life.isDown)
-    this.orderlyShutdown = new OrderlyShutdown(this, () => life.end())
-    this.migrationTargets = new MigrationTargets(this.clock, dial)
+    this.orderlyShutdown = new OrderlyShutdown(this, () => life.end(), options.onStopping)
+    this.migrationTargets = new MigrationTargets(this.clock, this.tls.dialler('tls-cluster'))
     this.clientPort = new ClientPort(this, {
       opened: (client) => this.giveContext(client),
       turnStarts: () => this.dispatcher.startTurn(),
@@ -168,6 +173,10 @@ export class NodeParts implements NodeServices {
     })
     this.dispatcher = this.makeDispatcher(undefined)
     this.appliedStream = new AppliedStream({ client: this.clientWithoutPeer(), databases: this.databases, dispatcher: () => this.dispatcher })
+  }
+
+  get port(): number {
+    return mainPortOf(this.config)
   }
 
   get isLoading(): boolean {

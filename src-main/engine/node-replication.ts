@@ -1,5 +1,5 @@
 import type { Bytes } from './bytes.ts'
-import { dial } from './dial.ts'
+import { replicationPortOf } from './config/own-ports.ts'
 import { emptyDatabasesOf } from './node-keyspace.ts'
 import type { NodeServices } from './node-services.ts'
 import { snapshotFacts } from './node-snapshots.ts'
@@ -25,7 +25,7 @@ export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWi
     traffic: node.stats,
     saves: backgroundSavesOf(() => node.persistence, config),
     log: (level, message) => node.log(level, message),
-    ownPort: () => node.port,
+    ownPort: () => replicationPortOf(config),
     snapshotFacts: () => snapshotFacts(node),
     syncMark: () => node.appendOnlyFile.syncMark(),
     putOff: (run) => scripting.putOff(run),
@@ -36,7 +36,7 @@ export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWi
     emptyDatabases: () => emptyDatabasesOf(node),
     describeCommand: (request) => node.commands.describe(request),
     nextClientId: () => node.clients.nextId(),
-    connect: dial,
+    connect: node.tls.dialler('tls-replication'),
   })
 }
 

@@ -2,18 +2,15 @@ import { accessSync, constants } from 'node:fs'
 import { lookup } from 'node:dns/promises'
 import { resolve } from 'node:path'
 import type { Bytes } from './bytes.ts'
-import { bindAddresses, isMissingAddress } from './client/bind-addresses.ts'
-import type { ClientPort } from './client/client-port.ts'
 import type { Config } from './config/config.ts'
 import { ConfigError, fatalConfigError } from './config/config-error.ts'
+import { replicationPortOf } from './config/own-ports.ts'
 import type { NodeServices } from './node-services.ts'
 import { systemPath } from './ports/system-path.ts'
 import { textFromBytes } from './text.ts'
 import { LineError, openCore } from './sentinel/core/open-core.ts'
 import type { NodeSettings } from './sentinel/core/state.ts'
-import { diallerOf } from './sentinel/dialler.ts'
 import { SentinelRuntime } from './sentinel/runtime.ts'
-import { tlsSecrets } from './sentinel/tls-secrets.ts'
 
 /** The sentinel side of a node that already serves clients. */
 export interface OpenedSentinel {
@@ -35,7 +32,7 @@ export function openSentinelSide(node: NodeServices): OpenedSentinel {
     isExecutable: (path) => isExecutable(config, path),
     folder: () => config.get('dir'),
     pubsub: node.pubsub,
-    dial: diallerOf(config),
+    dial: node.tls.dialler('tls-replication'),
     lookup: async (hostname) => (await lookup(textFromBytes(hostname))).address,
     save: (settings) => config.rewrite(node.disk, config.get('aclfile') === '' ? node.acl.lines() : [], { sentinel: settings }),
     log: (level, message) => node.log(level, message),
@@ -53,25 +50,8 @@ function openFromLines({ config, clock, random }: NodeServices): ReturnType<type
   }
 }
 
-/**
- * Listens on `tls-port` as well. Other nodes have no TLS port.
- * @throws ConfigError if a file for TLS can't be read; rejects with the system's error if the port can't be opened
- */
-export async function listenWithTls(clientPort: ClientPort, config: Config): Promise<void> {
-  const port = config.integer('tls-port')
-  if (port === 0) return
-  const auth = config.get('tls-auth-clients')
-  const secrets = { ...tlsSecrets(config, 'server'), requestCert: auth !== 'no', rejectUnauthorized: auth === 'yes' }
-  for (const { host, isOptional } of bindAddresses(config.get('bind'))) {
-    await clientPort.listenSecurely(host, port, config.integer('tcp-backlog'), secrets).catch((error: unknown) => {
-      if (!isOptional || !isMissingAddress(error)) throw error
-    })
-  }
-}
-
 function settingsOf(config: Config): NodeSettings {
-  const tlsPort = config.integer('tls-port')
-  return { port: config.boolean('tls-replication') && tlsPort !== 0 ? tlsPort : config.integer('port'), requirepass: config.get('requirepass') }
+  return { port: replicationPortOf(config), requirepass: config.get('requirepass') }
 }
 
 /** A sentinel that forgot its votes or the primary's address would do harm (sentinelCheckConfigFile). */

@@ -36,6 +36,7 @@ import type { Scripting } from './scripting/scripting.ts'
 import type { SentinelRuntime } from './sentinel/runtime.ts'
 import type { SlotMigrations } from './slot-migration/slot-migrations.ts'
 import type { NodeStats } from './stats.ts'
+import type { NodeTls } from './tls/node-tls.ts'
 import type { Tracking } from './tracking/tracking.ts'
 import type { WatchedKeys } from './transactions/watched-keys.ts'
 
@@ -47,6 +48,7 @@ export interface NodeServices {
   readonly random: Random
   readonly disk: AppendDisk
   readonly config: Config
+  readonly tls: NodeTls
   /** 16 by default, or one in cluster mode. */
   readonly databases: readonly Keyspace[]
   readonly commands: CommandTable
@@ -86,8 +88,10 @@ export interface NodeServices {
   /** 40 hexadecimal characters, different at each start. */
   readonly runId: string
   readonly startedAtMs: number
-  /** The client port the node listens on. */
+  /** The client port the node listens on; its TLS port if it has no other. */
   readonly port: number
+  /** The service manager that watches the process, if there is one. */
+  readonly supervisor: string | undefined
   /** True while the dataset is being loaded from disk or from a primary. */
   readonly isLoading: boolean
   /** True inside a command of a transaction or script. */
@@ -97,7 +101,7 @@ export interface NodeServices {
   execute(client: Client, spec: AnyCommand, args: readonly Bytes[]): void
   /** Counts a command that a script was refused. The error counts for the command, not for the script. */
   countRejected(spec: AnyCommand | undefined, message: Bytes): void
-  /** Moves to the current `port` and `bind`. If that fails, rejects and keeps listening where it did. */
+  /** Moves to the current `port`, `tls-port` and `bind`. If that fails, rejects and keeps listening where it did. */
   listenAnew(): Promise<void>
   /** Stops the node when asked to. */
   readonly orderlyShutdown: OrderlyShutdown

@@ -4,15 +4,16 @@ import { infoText } from './commands/server/helpers/info/info-text.ts'
 import { Config } from './config/config.ts'
 import { crashReport } from './diagnostics/crash-report.ts'
 import { type EmbeddedNode, type NodeOptions, StoppedWhileLoading } from './embedded-node.ts'
-import { busPortOf, lockClusterConfig, openClusterSide } from './node-cluster.ts'
+import { lockClusterConfig, openClusterSide } from './node-cluster.ts'
 import { commandsOf } from './node-commands.ts'
 import { runNodeCron } from './node-cron.ts'
 import { listenAsConfigured } from './node-listening.ts'
 import { type NodeLife, NodeParts } from './node-parts.ts'
 import { followConfiguredPrimary, startsAsReplica } from './node-replication.ts'
-import { listenWithTls, openSentinelSide } from './node-sentinel.ts'
+import { openSentinelSide } from './node-sentinel.ts'
 import type { NodeServices } from './node-services.ts'
 import type { Cancel } from './ports/clock.ts'
+import type { ConfigFiles } from './ports/config-files.ts'
 import type { Unlock } from './ports/socket-lock.ts'
 import { systemConfigFiles } from './ports/system-config-files.ts'
 import type { DispatchTap } from './tap.ts'
@@ -21,13 +22,19 @@ import { REDIS_VERSION, SERVER_VERSION } from './version.ts'
 
 const CRON_PERIOD_MS = 100
 
+/** Reads the configuration that redis-server's arguments ask for. @throws ConfigError */
+export function readNodeConfig(argv: readonly string[], files: ConfigFiles = systemConfigFiles()): Config {
+  return Config.parse(argv.map(bytesFromText), files, checkUserLine((config) => commandsOf(config).catalogue))
+}
+
 /**
  * Starts one node: reads its configuration and nodes.conf, listens, loads its dataset, and serves clients.
+ * @param config what `options.argv` asks for, if the caller has read it already
  * @throws ConfigError for an invalid configuration; the system's error (EADDRINUSE) if a port can't be opened; RdbLoadError, AofLoadError or
  * AofManifestError for damaged files; StoppedWhileLoading.
  */
-export async function startNode(options: NodeOptions): Promise<EmbeddedNode> {
-  const node = new Node(options, Config.parse(options.argv.map(bytesFromText), systemConfigFiles(), checkUserLine((config) => commandsOf(config).catalogue)))
+export async function startNode(options: NodeOptions, config?: Config): Promise<EmbeddedNode> {
+  const node = new Node(options, config ?? readNodeConfig(options.argv))
   try {
     await node.start()
   } catch (error) {
@@ -55,7 +62,7 @@ class Node implements EmbeddedNode, NodeLife {
   }
 
   get busPort(): number | undefined {
-    return this.parts.cluster && busPortOf(this.parts.config)
+    return this.parts.cluster?.core.config.busPort
   }
 
   get nodeId(): string | undefined {
@@ -74,14 +81,17 @@ class Node implements EmbeddedNode, NodeLife {
     const { parts } = this
     const { appendOnlyFile, clientPause, config } = parts
     parts.log('notice', `Slotscope ${SERVER_VERSION} node, speaking as Redis ${REDIS_VERSION}, is starting`)
+    if (config.withoutEffect.size > 0) parts.log('warning', `These settings have no effect on this server: ${[...config.withoutEffect].sort().join(', ')}`)
     loadUsers(parts)
+    parts.tls.load()
     // Holds all commands until it is clear whether the dataset needs time to load. Small ones are there at once, and nobody then hears LOADING.
     clientPause.start('all', Infinity, 'start')
     await listenAsConfigured(parts.clientPort, config)
-    const begin = config.isSentinel ? await this.openSentinel() : config.boolean('cluster-enabled') ? await this.openCluster() : undefined
+    const begin = config.isSentinel ? this.openSentinel() : config.boolean('cluster-enabled') ? await this.openCluster() : undefined
     if (this.isDown) throw new StoppedWhileLoading()
     // Logged only once connections are possible, because whoever waits for this line connects next (redisAsciiArt, after initServer).
     parts.log('notice', `Listening on port ${this.port}, PID: ${process.pid}`)
+    if (config.integer('tls-port') !== 0) parts.log('notice', `Port ${config.get('tls-port')} speaks TLS`)
     this.options.onListening?.(this)
     if (!config.isSentinel) await this.loadDataset()
     await begin?.()
@@ -128,9 +138,8 @@ class Node implements EmbeddedNode, NodeLife {
   }
 
   /** Returns the function that lets the sentinel watch. */
-  private async openSentinel(): Promise<() => Promise<void>> {
+  private openSentinel(): () => Promise<void> {
     const { sentinel, begin } = openSentinelSide(this.parts)
-    await listenWithTls(this.parts.clientPort, this.parts.config)
     this.parts.sentinel = sentinel
     return begin
   }

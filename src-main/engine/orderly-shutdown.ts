@@ -35,15 +35,17 @@ interface Waiting {
 export class OrderlyShutdown {
   private readonly node: StoppingNode
   private readonly close: () => Promise<void>
+  private readonly onStart: (() => void) | undefined
   /** A signal that the cron has not handled yet. */
   private signalled: 'SIGINT' | 'SIGTERM' | undefined
   private waiting: Waiting[] = []
   private finishing: Promise<void> | undefined
 
   /** `close` closes the node after its dataset was saved. */
-  constructor(node: StoppingNode, close: () => Promise<void>) {
+  constructor(node: StoppingNode, close: () => Promise<void>, onStart?: () => void) {
     this.node = node
     this.close = close
+    this.onStart = onStart
   }
 
   /** True if a shutdown is running, was requested by a signal, or waits for replicas, and was not aborted. */
@@ -63,6 +65,7 @@ export class OrderlyShutdown {
     const first = this.waiting[0]
     if (first !== undefined) return this.wait(request, first.deadlineMs)
     node.log('warning', 'User requested shutdown...')
+    this.onStart?.()
     const timeoutMs = node.config.integer('shutdown-timeout') * 1000
     if (request.isNow === true || timeoutMs === 0 || this.laggingReplicas().length === 0) return this.stopNow(request)
     node.replication.requestAcknowledgement()

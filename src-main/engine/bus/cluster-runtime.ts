@@ -12,7 +12,7 @@ import type { Bytes } from '../bytes.ts'
 import { readU16 } from './big-endian.ts'
 import { messageTypeOf } from './decode.ts'
 import { AT } from './layout.ts'
-import { BusLinks, type LinkStats } from './links.ts'
+import { BusLinks, type BusTls, type LinkStats } from './links.ts'
 import type { MessageType } from './message.ts'
 
 /** One message on the wire, reported to an observer of the gossip. */
@@ -36,6 +36,7 @@ export interface ClusterRuntimeOptions {
   readonly configFile: string
   readonly bindHost: string
   readonly busPort: number
+  readonly tls?: BusTls
   readonly sendBufferLimitBytes?: number
   /** Applies effects that concern the rest of the node. Called in the order in which the core gave them. */
   readonly apply: (effect: NodeEffect | ObserverEffect) => void
@@ -77,6 +78,7 @@ export class ClusterRuntime {
     this.#links = new BusLinks({
       bindHost: options.bindHost,
       busPort: options.busPort,
+      tls: options.tls,
       sendBufferLimitBytes: options.sendBufferLimitBytes ?? 0,
       monotonicMs: () => options.clock.monotonicMs(),
       onInput: (input) => this.#take(input),

@@ -1,7 +1,10 @@
-import { createServer, type Server } from 'node:net'
+import { createServer, type Server, type Socket } from 'node:net'
+import type { TlsOptions } from 'node:tls'
 import type { BusEffect } from '../cluster/effects.ts'
 import type { ClusterInput } from '../cluster/inputs.ts'
 import type { Bytes } from '../bytes.ts'
+import { type Dial, dial } from '../ports/dial.ts'
+import { TlsGate } from '../ports/tls-gate.ts'
 import { MessageFramer } from './framing.ts'
 import { dialLocal, openLocalPort } from './local-wire.ts'
 import { SocketWire } from './socket-wire.ts'
@@ -12,7 +15,17 @@ const INTRODUCTION_TIMEOUT_MS = 30_000
 /** Twice what the largest cluster needs. Further connections are refused. */
 const MAX_INBOUND_LINKS = 4096
 
+/** How the bus uses TLS. It is asked for each connection, because `tls-cluster` may change. */
+export interface BusTls {
+  readonly isOn: () => boolean
+  readonly options: () => TlsOptions
+  /** With or without TLS, as `isOn` says. */
+  readonly dial: Dial
+  readonly onRefused: (reason: string) => void
+}
+
 export interface BusLinksOptions {
+  readonly tls?: BusTls | undefined
   readonly bindHost: string
   readonly busPort: number
   /** How many bytes may wait to be sent on one link before it is closed; 0 for no limit. */
@@ -42,6 +55,7 @@ export class BusLinks {
   readonly #options: BusLinksOptions
   readonly #links = new Map<number, OpenLink>()
   #server: Server | undefined
+  #tlsGate: TlsGate | undefined
   #closeLocalPort: (() => void) | undefined
   #lastInboundId = 0
   #inboundCount = 0
@@ -54,7 +68,10 @@ export class BusLinks {
 
   /** Resolves once the bus port accepts connections; rejects if it can't be opened. */
   listen(): Promise<void> {
-    const server = createServer((socket) => this.#accept(new SocketWire(socket, true)))
+    const { tls } = this.#options
+    const accept = (socket: Socket): void => this.#accept(new SocketWire(socket, true))
+    this.#tlsGate = tls && new TlsGate(tls.options, { passed: accept, refused: tls.onRefused })
+    const server = createServer({ noDelay: true }, (socket) => (tls?.isOn() === true ? this.#tlsGate?.take(socket) : accept(socket)))
     this.#server = server
     return new Promise((resolve, reject) => {
       server.once('error', reject)
@@ -74,6 +91,7 @@ export class BusLinks {
     this.#server?.close()
     this.#server = undefined
     for (const id of [...this.#links.keys()]) this.#drop(id)
+    this.#tlsGate?.close()
   }
 
   setSendBufferLimit(limitBytes: number): void {
@@ -126,7 +144,7 @@ export class BusLinks {
   }
 
   #dial(id: number, host: string, port: number): void {
-    this.#watch(id, dialLocal(host, port) ?? SocketWire.dial(host, port))
+    this.#watch(id, dialLocal(host, port) ?? new SocketWire(this.#options.tls?.dial(host, port) ?? dial({ host, port }), false))
   }
 
   #watch(id: number, wire: Wire): void {

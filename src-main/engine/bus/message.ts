@@ -25,7 +25,7 @@ export const MFLAG_EXT_DATA = 4
 /** What every message says about its sender. The encoder adds lengths, counts and the signature. */
 export interface BusHeader {
   readonly port: number
-  /** The plaintext client port if `port` is a TLS port, else 0. */
+  /** The second client port, or 0 (pport). With `tls-cluster` it is the plain one. Without, it is the TLS port, as since Redis 7.2. */
   readonly plainPort: number
   readonly busPort: number
   readonly currentEpoch: bigint

@@ -1,8 +1,9 @@
-import { Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import type { Bytes } from '../bytes.ts'
+import { openEventOf } from '../ports/dial.ts'
 import type { Wire, WireEvents } from './wire.ts'
 
-/** A bus connection over TCP. */
+/** A bus connection over TCP, with or without TLS. */
 export class SocketWire implements Wire {
   readonly #socket: Socket
   #isConnected: boolean
@@ -10,18 +11,6 @@ export class SocketWire implements Wire {
   constructor(socket: Socket, isConnected: boolean) {
     this.#socket = socket
     this.#isConnected = isConnected
-  }
-
-  static dial(host: string, port: number): SocketWire {
-    const socket = new Socket()
-    const wire = new SocketWire(socket, false)
-    try {
-      socket.connect({ host, port })
-    } catch {
-      // Node.js itself refuses the port or address. Reported after this step, like a failed connection.
-      socket.destroy(new Error('unusable address'))
-    }
-    return wire
   }
 
   get localIp(): string {
@@ -41,12 +30,12 @@ export class SocketWire implements Wire {
     const end = (): void => events.ended(this.#isConnected ? 'ended' : 'refused')
     socket.setNoDelay(true)
     socket.setEncoding('latin1')
-    socket.once('connect', () => {
+    socket.once(openEventOf(socket), () => {
       this.#isConnected = true
       events.up()
     })
     socket.on('data', (chunk: string | Buffer) => events.bytes(chunk.toString()))
-    socket.once('error', end)
+    socket.on('error', end)
     socket.once('end', end)
     socket.once('close', end)
   }

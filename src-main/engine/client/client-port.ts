@@ -1,10 +1,10 @@
 import { chmodSync, rmSync } from 'node:fs'
 import { createServer, type ListenOptions, type Server, type Socket } from 'node:net'
-import { createServer as createSecureServer, type TlsOptions } from 'node:tls'
 import { asciiUpper } from '../ascii.ts'
 import type { Bytes } from '../bytes.ts'
 import type { NodeServices } from '../node-services.ts'
 import { systemPath } from '../ports/system-path.ts'
+import { TlsGate } from '../ports/tls-gate.ts'
 import { AUTHENTICATED_LIMITS, ProtocolError, type RequestLimits, UNAUTHENTICATED_LIMITS } from '../resp/request-decoder.ts'
 import { textFromBytes } from '../text.ts'
 import { deauthenticate } from './authentication.ts'
@@ -25,6 +25,12 @@ const LEAST_INPUT_LIMIT_BYTES = 1024 * 1024
  */
 const TURN_INPUT_BYTES = 64 * 1024
 
+export interface ClientAddress {
+  readonly host: string
+  readonly port: number
+  readonly isTls: boolean
+}
+
 export interface ClientPortEvents {
   /** Requests of one client are about to be served. */
   turnStarts(): void
@@ -42,9 +48,9 @@ export interface ClientPortEvents {
 
 /** The client port: accepts connections, cuts their input into requests, and sends each client's replies of a turn in one write. */
 export class ClientPort {
-  private readonly listening: { readonly host: string; readonly port: number; readonly server: Server }[] = []
+  private readonly listening = new Map<ClientAddress, Server>()
   private readonly localServers: Server[] = []
-  private readonly secureServers: Server[] = []
+  private readonly tlsGate: TlsGate
   private readonly node: NodeServices
   private readonly events: ClientPortEvents
   private readonly sockets = new Map<Client, Socket>()
@@ -59,6 +65,10 @@ export class ClientPort {
     this.node = node
     this.events = events
     this.eviction = new ClientEviction(node, (client) => client.destroy())
+    this.tlsGate = new TlsGate(() => node.tls.forClients, {
+      passed: (socket) => this.accept(socket),
+      refused: (reason) => node.log('warning', `Error accepting a client connection: ${reason}`),
+    })
     this.followLimits()
     node.config.onChange('proto-max-bulk-len', () => this.followLimits())
   }
@@ -68,31 +78,22 @@ export class ClientPort {
   }
 
   /** Starts listening on one more address. Rejects with the system's error (EADDRINUSE, EACCES, EADDRNOTAVAIL). */
-  async listen(host: string, port: number, backlog: number): Promise<void> {
-    const server = createServer({ noDelay: true, keepAlive: true, pauseOnConnect: true }, (socket) => this.accept(socket))
+  async listen(address: ClientAddress, backlog: number): Promise<void> {
+    const { host, port, isTls } = address
+    const server = createServer({ noDelay: true, keepAlive: true, pauseOnConnect: !isTls }, (socket) => (isTls ? this.tlsGate.take(socket) : this.accept(socket)))
     await this.open(server, { host, port, backlog, exclusive: true, ipv6Only: host.includes(':') })
-    this.listening.push({ host, port, server })
+    this.listening.set(address, server)
   }
 
-  /** Also listens for clients that speak TLS. Rejects like `listen`. */
-  async listenSecurely(host: string, port: number, backlog: number, secrets: TlsOptions): Promise<void> {
-    const server = createSecureServer({ noDelay: true, keepAlive: true, ...secrets }, (socket) => this.accept(socket))
-    server.on('tlsClientError', (error) => this.node.log('verbose', `Error accepting a client connection: ${error.message}`))
-    await this.open(server, { host, port, backlog, exclusive: true, ipv6Only: host.includes(':') })
-    this.secureServers.push(server)
+  /** The addresses this port listens on, without Unix sockets. */
+  get addresses(): readonly ClientAddress[] {
+    return [...this.listening.keys()]
   }
 
-  /** The addresses this port listens on, without Unix sockets and TLS. */
-  get addresses(): readonly { readonly host: string; readonly port: number }[] {
-    return this.listening.map(({ host, port }) => ({ host, port }))
-  }
-
-  /** Stops accepting connections on an address. Clients that connected through it stay. */
-  stopListening(host: string, port: number): void {
-    for (const entry of this.listening.filter((listening) => listening.host === host && listening.port === port)) {
-      this.listening.splice(this.listening.indexOf(entry), 1)
-      entry.server.close()
-    }
+  /** Stops accepting connections on one of {@link addresses}. Clients that connected through it stay. */
+  stopListening(address: ClientAddress): void {
+    this.listening.get(address)?.close()
+    this.listening.delete(address)
   }
 
   /** Also listens on a Unix socket (`unixsocket`). Replaces whatever is at its path, as Redis does (listenToPort, anetUnixServer). */
@@ -119,7 +120,8 @@ export class ClientPort {
   /** Closes the port and all client connections. */
   async close(): Promise<void> {
     for (const socket of this.sockets.values()) socket.destroy()
-    const servers = [...this.listening.map(({ server }) => server), ...this.localServers, ...this.secureServers]
+    this.tlsGate.close()
+    const servers = [...this.listening.values(), ...this.localServers]
     await Promise.all(servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))))
   }
 

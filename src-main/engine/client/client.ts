@@ -5,6 +5,7 @@ import type { AnyCommand } from '../commands/any-command.ts'
 import type { FoundCommand } from '../commands/found-command.ts'
 import { EVERYWHERE } from '../dispatch/propagation.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
+import { isEncrypted } from '../ports/dial.ts'
 import { OutputLimitGuard } from '../replication/output-limit.ts'
 import type { ReplicaFacts } from '../replication/replica-facts.ts'
 import { RequestDecoder } from '../resp/request-decoder.ts'
@@ -139,6 +140,10 @@ export class Client {
     this.onDetach = opts.onDetach
     this.onFlush = opts.onFlush
     this.onDestroy = opts.onDestroy
+  }
+
+  get isTls(): boolean {
+    return isEncrypted(this.socket)
   }
 
   /** "127.0.0.1:50312", "[::1]:50312". */

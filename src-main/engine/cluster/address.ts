@@ -51,6 +51,7 @@ export function applyOwnConfig(step: Step): void {
   const { myself } = state
   const before = `${myself.flags} ${myself.ip} ${myself.port} ${myself.busPort} ${myself.hostname}`
   myself.port = announcedPort(config)
+  myself.plainPort = config.secondPort ?? 0
   myself.busPort = announcedBusPort(config)
   myself.hostname = config.announceHostname
   if (config.announceIp !== '') myself.ip = config.announceIp

@@ -1,6 +1,13 @@
 /** Settings of one node that the cluster core reads. The names are those of `redis.conf` without `cluster-`. */
 export interface ClusterConfig {
+  /** The client port of the same kind as the bus: with `tls-cluster`, the TLS port. */
   readonly port: number
+  /** The client port of the other kind, as it is announced; 0 or missing if there is none. */
+  readonly secondPort?: number
+  /** `tls-cluster` */
+  readonly isTls?: boolean
+  /** `tls-replication` */
+  readonly isReplicationTls?: boolean
   readonly busPort: number
   readonly nodeTimeoutMs: number
   readonly requireFullCoverage: boolean
@@ -51,4 +58,9 @@ export function announcedPort(config: ClusterConfig): number {
 /** The bus port that this node announces. */
 export function announcedBusPort(config: ClusterConfig): number {
   return config.announceBusPort || config.busPort
+}
+
+/** The port at which a node serves those who speak TLS, or those who don't. If only one is known, that one (getNodeClientPort). */
+export function clientPortOf(config: ClusterConfig, node: { readonly port: number; readonly plainPort: number }, isTls = false): number {
+  return isTls === (config.isTls ?? false) ? node.port : node.plainPort || node.port
 }

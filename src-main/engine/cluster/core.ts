@@ -1,7 +1,7 @@
 import { applyOwnConfig } from './address.ts'
 import type { AdminReply } from './admin/command.ts'
 import { runAdmin } from './admin/run.ts'
-import type { ClusterConfig } from './config.ts'
+import { clientPortOf, type ClusterConfig } from './config.ts'
 import { runCron } from './cron.ts'
 import { describeNode, describeNodes, renderNodesConf } from './describe-nodes.ts'
 import type { ClusterEffect } from './effects.ts'
@@ -113,13 +113,13 @@ export class ClusterCore {
   }
 
   /** The text of CLUSTER NODES. */
-  describeNodes(): string {
-    return describeNodes(this.#state)
+  describeNodes(isTlsClient = false): string {
+    return describeNodes(this.#state, (node) => clientPortOf(this.config, node, isTlsClient))
   }
 
   /** The line of CLUSTER NODES about one node, without the line end. */
-  describeNode(node: ClusterNode): string {
-    return describeNode(this.#state, node)
+  describeNode(node: ClusterNode, isTlsClient = false): string {
+    return describeNode(this.#state, node, () => clientPortOf(this.config, node, isTlsClient))
   }
 
   /** What `nodes.conf` would hold if it were saved now. */

@@ -4,24 +4,29 @@ import { type ClusterNode, isReplica } from './node.ts'
 import { type OwnedRange, ownedRanges, rangeText } from './slot-ranges.ts'
 import type { ClusterState } from './state.ts'
 
+/** Which of a node's client ports its line names. */
+type PortOf = (node: ClusterNode) => number
+
+const firstPort: PortOf = ({ port }) => port
+
 /** The text of CLUSTER NODES: one line per node. Our own line also lists our open slots (clusterGenNodesDescription). */
-export function describeNodes(state: ClusterState): Bytes {
-  return describeAll(state, 0)
+export function describeNodes(state: ClusterState, portOf = firstPort): Bytes {
+  return describeAll(state, 0, portOf)
 }
 
 /** The line of one node without the line end, as CLUSTER REPLICAS prints it (clusterGenNodeDescription). */
-export function describeNode(state: ClusterState, node: ClusterNode): Bytes {
+export function describeNode(state: ClusterState, node: ClusterNode, portOf = firstPort): Bytes {
   const ranges = node.slotCount > 0 ? ownedRanges(state.slotOwners).filter(({ owner }) => owner === node) : []
-  return describe(state, node, ranges)
+  return describe(state, node, ranges, portOf)
 }
 
 /** `nodes.conf`: the same lines without nodes in handshake, then the two epochs that must survive a restart. */
 export function renderNodesConf(state: ClusterState): Bytes {
   const vars = `vars currentEpoch ${state.currentEpoch} lastVoteEpoch ${state.lastVoteEpoch}\n`
-  return describeAll(state, FLAG_HANDSHAKE) + vars
+  return describeAll(state, FLAG_HANDSHAKE, firstPort) + vars
 }
 
-function describeAll(state: ClusterState, leaveOut: number): Bytes {
+function describeAll(state: ClusterState, leaveOut: number, portOf: PortOf): Bytes {
   const rangesOf = new Map<ClusterNode, OwnedRange<ClusterNode>[]>()
   for (const range of ownedRanges(state.slotOwners)) {
     const ranges = rangesOf.get(range.owner)
@@ -30,18 +35,18 @@ function describeAll(state: ClusterState, leaveOut: number): Bytes {
   }
   let text = ''
   for (const node of state.nodes) {
-    if (!(node.flags & leaveOut)) text += `${describe(state, node, rangesOf.get(node) ?? [])}\n`
+    if (!(node.flags & leaveOut)) text += `${describe(state, node, rangesOf.get(node) ?? [], portOf)}\n`
   }
   return text
 }
 
-function describe(state: ClusterState, node: ClusterNode, ranges: readonly OwnedRange<ClusterNode>[]): Bytes {
+function describe(state: ClusterState, node: ClusterNode, ranges: readonly OwnedRange<ClusterNode>[], portOf: PortOf): Bytes {
   const hostname = node.hostname === '' ? '' : `,${node.hostname}`
   const connected = node.link !== undefined || node === state.myself
   const configEpoch = isReplica(node) && node.replicaOf ? node.replicaOf.configEpoch : node.configEpoch
   const fields = [
     node.id,
-    `${node.ip}:${node.port}@${node.busPort}${hostname}`,
+    `${node.ip}:${portOf(node)}@${node.busPort}${hostname}`,
     flagNames(node.flags),
     node.replicaOf?.id ?? '-',
     `${node.pingSentMs}`,

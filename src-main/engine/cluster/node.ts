@@ -28,7 +28,9 @@ export interface ClusterNode {
   ip: string
   hostname: string
   shardId: string
+  /** The client port of the same kind as the bus: with `tls-cluster`, the TLS port. */
   port: number
+  /** The client port of the other kind, or 0. See `clientPortOf`. */
   plainPort: number
   busPort: number
   link: ClusterLink | undefined

@@ -10,6 +10,8 @@ export interface NodeLine {
   readonly nodeId: string
   readonly ip: string
   readonly port: number
+  /** Since Redis 7.2 it stands apart, and `port` is the plain one even with `tls-cluster`. */
+  readonly tlsPort?: number
   readonly busPort: number
   readonly hostname: string
   readonly flags: number
@@ -117,12 +119,13 @@ function parseNode(words: readonly string[]): NodeLine | string {
   }
 }
 
-function parseAddress(text: string): Pick<NodeLine, 'ip' | 'port' | 'busPort' | 'hostname'> | string {
+function parseAddress(text: string): Pick<NodeLine, 'ip' | 'port' | 'tlsPort' | 'busPort' | 'hostname'> | string {
   const [endpoint = '', hostname = ''] = text.split(',')
   const match = /^(.*):(\d{1,5})(?:@(\d{1,5}))?$/.exec(endpoint)
   if (!match || !isAddress(match[1] ?? '') || !isHostname(hostname)) return `no valid address in '${text}'`
   const port = Number(match[2])
-  return { ip: match[1] ?? '', port, busPort: match[3] === undefined ? port + 10000 : Number(match[3]), hostname }
+  const tlsPort = Number(/,tls-port=(\d{1,5})(?:,|$)/.exec(text)?.[1] ?? 0)
+  return { ip: match[1] ?? '', port, ...(tlsPort !== 0 && { tlsPort }), busPort: match[3] === undefined ? port + 10000 : Number(match[3]), hostname }
 }
 
 function parseFlags(text: string): number | undefined {

@@ -43,7 +43,7 @@ export function openCluster(options: OpenClusterOptions, env: ClusterEnv): Opene
   }
   const parsed = parseNodesConf(conf)
   if (!parsed.ok) return { ok: false, problem: `line ${parsed.line}: ${parsed.problem}` }
-  const restored = restoreState(parsed.conf, env.nowMs)
+  const restored = restoreState(parsed.conf, env.nowMs, config.isTls)
   if (!restored.ok) return { ok: false, problem: restored.problem }
   return opened(new ClusterCore(restored.state, config, facts), env, parsed.conf.warnings)
 }

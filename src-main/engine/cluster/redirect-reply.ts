@@ -1,4 +1,4 @@
-import type { ClusterConfig } from './config.ts'
+import { clientPortOf, type ClusterConfig } from './config.ts'
 import type { ClusterNode } from './node.ts'
 import type { Redirection } from './route.ts'
 
@@ -9,12 +9,12 @@ const DOWN_TEXT = {
 } as const
 
 /** The error a client gets, code first and without the dash, exactly as Redis words it (clusterRedirectClient). */
-export function redirectText(config: ClusterConfig, redirection: Redirection): string {
+export function redirectText(config: ClusterConfig, redirection: Redirection, isTlsClient = false): string {
   switch (redirection.kind) {
     case 'moved':
-      return `MOVED ${redirection.slot} ${preferredEndpoint(config, redirection.node)}:${redirection.node.port}`
+      return `MOVED ${redirection.slot} ${preferredEndpoint(config, redirection.node)}:${clientPortOf(config, redirection.node, isTlsClient)}`
     case 'ask':
-      return `ASK ${redirection.slot} ${preferredEndpoint(config, redirection.node)}:${redirection.node.port}`
+      return `ASK ${redirection.slot} ${preferredEndpoint(config, redirection.node)}:${clientPortOf(config, redirection.node, isTlsClient)}`
     case 'tryagain':
       return 'TRYAGAIN Multiple keys request during rehashing of slot'
     case 'crossslot':

@@ -10,23 +10,24 @@ import { type ClusterState, createState } from './state.ts'
 export type RestoredState = { readonly ok: true; readonly state: ClusterState } | ConfProblem
 
 /** Rebuilds what a node knew from its `nodes.conf` (cluster.c, clusterLoadConfig). */
-export function restoreState(conf: NodesConf, nowMs: number): RestoredState {
+export function restoreState(conf: NodesConf, nowMs: number, isTls = false): RestoredState {
   const selves = conf.nodes.filter((line) => line.flags & FLAG_MYSELF)
   const own = selves[0]
   if (!own || selves.length > 1) return { ok: false, line: 0, problem: 'not exactly one line is marked myself' }
   const owning = own.ranges.length > 0 && own.replicaOf === undefined
   const state = createState(createNode(own.nodeId, own.flags, nowMs), owning)
-  for (const line of conf.nodes) restoreNode(state, line, nowMs)
+  for (const line of conf.nodes) restoreNode(state, line, nowMs, isTls)
   state.currentEpoch = conf.currentEpoch
   state.currentEpoch = maxEpoch(state)
   state.lastVoteEpoch = conf.lastVoteEpoch
   return { ok: true, state }
 }
 
-function restoreNode(state: ClusterState, line: NodeLine, nowMs: number): void {
+function restoreNode(state: ClusterState, line: NodeLine, nowMs: number, isTls: boolean): void {
   const node = nodeOf(state, line.nodeId, nowMs)
   node.ip = sharedName(line.ip)
-  node.port = line.port
+  node.port = isTls ? (line.tlsPort ?? line.port) : line.port
+  if (line.tlsPort !== undefined) node.plainPort = isTls ? line.port : line.tlsPort
   node.busPort = line.busPort
   node.hostname = detached(line.hostname)
   node.flags = line.flags

@@ -1,3 +1,4 @@
+import { clientPortOf } from './config.ts'
 import { forgetElection } from './forget-election.ts'
 import { FLAG_MIGRATE_TO, FLAG_PRIMARY, FLAG_REPLICA } from './flags.ts'
 import { resetManualFailover } from './manual-failover.ts'
@@ -44,7 +45,7 @@ export function followPrimary(step: Step, primary: ClusterNode): void {
 /** Tells the rest of the node which primary to replicate from. */
 export function replicateFrom(step: Step, primary: ClusterNode): void {
   step.state.replicatingFrom = `${primary.ip}:${primary.port}`
-  step.node({ kind: 'replicate-from', nodeId: primary.id, host: primary.ip, port: primary.port })
+  step.node({ kind: 'replicate-from', nodeId: primary.id, host: primary.ip, port: clientPortOf(step.config, primary, step.config.isReplicationTls) })
 }
 
 export function stopReplication(step: Step): void {

@@ -16,7 +16,7 @@ export function ownHeader(step: Step, extraFlags = 0): BusHeader {
   const paused = isPrimary(myself) && state.manualFailover.endMs !== 0
   return {
     port: announcedPort(config),
-    plainPort: 0,
+    plainPort: config.secondPort ?? 0,
     busPort: announcedBusPort(config),
     currentEpoch: state.currentEpoch,
     configEpoch: spokenFor.configEpoch,

@@ -10,8 +10,10 @@ import { readCommandLine } from './command-line.ts'
 import { fatalConfigError } from './config-error.ts'
 import { type ConfigLine, type LinePlace, readConfigFile, readConfigText } from './config-file.ts'
 import { type Directive, DirectiveError } from './directive.ts'
-import { allDirectives, retiredDirectives } from './directives.ts'
+import { allDirectives } from './directives.ts'
+import { NEWER_NAMES, OTHER_SENTINEL_NAMES, skippedAs } from './other-versions.ts'
 import { type RewrittenDirective, rewriteConfigText } from './rewrite.ts'
+import { WITHOUT_EFFECT } from './without-effect.ts'
 
 /** Called with a new value. May throw {@link DirectiveError} to refuse it; CONFIG SET then restores all old values. */
 export type ConfigListener = (value: Bytes) => void
@@ -61,6 +63,8 @@ export class Config {
   readonly renamedCommands: { readonly from: Bytes; readonly to: Bytes }[] = []
   /** `user …` lines: name and rules. */
   readonly userLines: (readonly Bytes[])[] = []
+  /** The names of the settings that were given at the start and change nothing in this node. */
+  readonly withoutEffect = new Set<string>()
   private readonly settings = new Map<string, Setting>()
   private readonly files: ConfigFiles | undefined
   private readonly checkUser: UserCheck | undefined
@@ -191,9 +195,9 @@ export class Config {
 
   private rewrittenName(first: string, words: readonly Bytes[]): string | undefined {
     if (first === 'user') return 'user'
-    if (first !== 'sentinel' || !this.isSentinel) return this.settings.get(first)?.directive.name
+    if (first !== 'sentinel' || !this.isSentinel) return this.settings.get(NEWER_NAMES.get(first) ?? first)?.directive.name
     const option = asciiLower(words[1] ?? '')
-    return `sentinel ${option === 'known-slave' ? 'known-replica' : option}`
+    return `sentinel ${OTHER_SENTINEL_NAMES.get(option) ?? option}`
   }
 
   private *rewritten(userLines: readonly Bytes[], isComplete: boolean): Iterable<{ name: string; lines: ReturnType<Directive['rewrite']> }> {
@@ -232,7 +236,7 @@ export class Config {
   }
 
   private applyLine({ name, words, place }: ConfigLine, seen: Set<Directive>): void {
-    const setting = this.settings.get(name)
+    const setting = this.settings.get(NEWER_NAMES.get(name) ?? name)
     if (setting === undefined) return name === 'sentinel' ? this.applySentinelLine({ words, place }) : this.applySpecialLine(name, words)
     const { directive } = setting
     if (!directive.multi && words.length !== 1) throw new DirectiveError('wrong number of arguments')
@@ -241,11 +245,13 @@ export class Config {
     if (several === undefined) throw new DirectiveError('Unbalanced quotes in configuration line')
     this.change(setting, several, { isFromFile: true, isFirstLine: !seen.has(directive) })
     seen.add(directive)
+    if (WITHOUT_EFFECT.has(directive.name)) this.withoutEffect.add(name)
   }
 
   private applySpecialLine(name: string, words: readonly Bytes[]): void {
-    if (retiredDirectives.has(name) && words.length === 1) return
-    if (name === 'rename-command' && words.length === 2) this.renamedCommands.push({ from: words[0]!, to: words[1]! })
+    const skipped = skippedAs(name, words)
+    if (skipped !== undefined) this.withoutEffect.add(skipped)
+    else if (name === 'rename-command' && words.length === 2) this.renamedCommands.push({ from: words[0]!, to: words[1]! })
     else if (name === 'user' && words.length >= 1) this.addUserLine(words)
     else if (name === 'loadmodule' && words.length >= 1) throw new DirectiveError(`Modules cannot be loaded by this server: ${words[0]}`)
     else throw new DirectiveError('Bad directive or wrong number of arguments')
@@ -259,7 +265,8 @@ export class Config {
   private applySentinelLine(line: SentinelConfigLine): void {
     if (line.words.length === 0) return
     if (!this.isSentinel) throw new DirectiveError('sentinel directive while not in sentinel mode')
-    this.sentinelLines.push(line)
+    const option = line.words[0]!
+    this.sentinelLines.push({ ...line, words: line.words.with(0, OTHER_SENTINEL_NAMES.get(asciiLower(option)) ?? option) })
   }
 
   private change(setting: Setting, words: readonly Bytes[], from: { isFromFile: boolean; isFirstLine: boolean } = { isFromFile: false, isFirstLine: false }): void {

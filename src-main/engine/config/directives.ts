@@ -13,6 +13,3 @@ export const allDirectives: readonly Directive[] = [
   ...networkDirectives, ...generalDirectives, ...diagnosticsDirectives, ...memoryDirectives,
   ...persistenceDirectives, ...replicationDirectives, ...clusterDirectives, ...tlsDirectives,
 ]
-
-/** Names that older files still contain. They are accepted and ignored. */
-export const retiredDirectives: ReadonlySet<string> = new Set(['list-max-ziplist-entries', 'list-max-ziplist-value', 'lua-replicate-commands'])

@@ -35,7 +35,7 @@ export class RedirectRules {
     // Most requests end here, without a list of their keys.
     if (facts.hasOneKeyFirst && servesSlot(this.cluster.core, keySlot(args[1]!))) return undefined
     const route = this.routeOf(client, spec, args)
-    return route && redirectText(this.cluster.core.config, route)
+    return route && redirectText(this.cluster.core.config, route, client.isTls)
   }
 
   /** Where a request must go, in the form from which {@link redirectOf} makes its text. */

@@ -18,7 +18,8 @@ export function folderDisk(folder: () => Bytes): AppendDisk {
     },
     writeAtomic(path, content, { fsync }) {
       const draft = at(`${path}.tmp-${process.pid}`)
-      writeWhole(draft, content, fsync)
+      // A file with passwords that only its owner may read stays so.
+      writeWhole(draft, content, fsync, statSync(at(path), { throwIfNoEntry: false })?.mode)
       renameSync(draft, at(path))
       if (fsync) syncFolder(systemPath(dirname(placeOf(path))))
     },
@@ -48,8 +49,8 @@ function* readChunks(path: string | Buffer): Generator<Buffer> {
   }
 }
 
-function writeWhole(path: string | Buffer, content: Bytes, fsync: boolean): void {
-  const file = openSync(path, 'w')
+function writeWhole(path: string | Buffer, content: Bytes, fsync: boolean, mode = 0o666): void {
+  const file = openSync(path, 'w', mode & 0o777)
   try {
     const bytes = Buffer.from(content, 'latin1')
     for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written)

@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { isAbsolute, resolve } from 'node:path'
 import { getSystemErrorMap } from 'node:util'
 import { globSync } from 'tinyglobby'
@@ -15,6 +15,7 @@ export function systemConfigFiles(folder: Bytes = bytesFromText(process.cwd())):
   return {
     folder,
     readFile: (path) => withStrerror(() => readFileSync(systemPath(resolve(folder, path)), 'latin1')),
+    readFolder: (path) => withStrerror(() => readdirSync(systemPath(resolve(folder, path)), 'latin1')).flatMap((name) => contentIfReadable(resolve(folder, path, name)) ?? []),
     stdin: () => readFileSync(STDIN_FILE_DESCRIPTOR, 'latin1'),
     glob(pattern) {
       // As glob(3) finds them for redis-server: folders count, and braces are letters like others.
@@ -26,6 +27,14 @@ export function systemConfigFiles(folder: Bytes = bytesFromText(process.cwd())):
       if (!withStrerror(() => statSync(systemPath(path))).isDirectory()) throw new Error('Not a directory')
       return path
     },
+  }
+}
+
+function contentIfReadable(path: Bytes): Bytes | undefined {
+  try {
+    return statSync(systemPath(path)).isFile() ? readFileSync(systemPath(path), 'latin1') : undefined
+  } catch {
+    return undefined
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Bytes } from '../bytes.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
+import { openEventOf } from '../ports/dial.ts'
 import { ProtocolError } from '../resp/request-decoder.ts'
 import type { Cancel } from '../ports/clock.ts'
 import { CommandStream } from './command-stream.ts'
@@ -138,7 +139,7 @@ export class ReplicaSession {
     const mine = (run: () => void) => (): void => {
       if (this.socket === socket) run()
     }
-    socket.on('connect', mine(() => this.shakeHands(socket)))
+    socket.on(openEventOf(socket), mine(() => this.shakeHands(socket)))
     socket.on('data', (chunk: Buffer) => {
       if (this.socket === socket) this.receive(socket, chunk)
     })

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net'
 import { asciiLower } from '../ascii.ts'
 import type { Bytes } from '../bytes.ts'
 import type { ClusterRuntime } from '../bus/cluster-runtime.ts'
+import { openEventOf } from '../ports/dial.ts'
 import { requestBytes } from '../resp/request-bytes.ts'
 import { describeJob, isUnderWay, type MigrationJob, type MigrationState } from './job.ts'
 import type { MigratingNode } from './migrating-node.ts'
@@ -55,8 +56,8 @@ export abstract class MigrationSession {
     const [user, password] = [config.get('masteruser'), config.get('masterauth')]
     if (password !== '') this.openings.push(user === '' ? ['AUTH', password] : ['AUTH', user, password])
     this.openings.push(opening)
-    const socket = this.deps.connect(other.ip, other.plainPort || other.port)
-    socket.once('connect', () => this.isActive && this.sayNext())
+    const socket = this.deps.connect(other.ip, other.port)
+    socket.once(openEventOf(socket), () => this.isActive && this.sayNext())
     this.enter('connecting')
     this.take(socket, this.openings.length)
   }

@@ -9,6 +9,6 @@ export const clusterNodes: CommandSpec = {
   tips: ['nondeterministic_output'],
   doc: clusterDoc('Tells all this node knows of every node.', '3.0.0', '', 'O(N) where N is the number of nodes'),
   run(ctx) {
-    ctx.reply.verbatim('txt', clusterOf(ctx).core.describeNodes())
+    ctx.reply.verbatim('txt', clusterOf(ctx).core.describeNodes(ctx.client.isTls))
   },
 }

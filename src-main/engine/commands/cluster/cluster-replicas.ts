@@ -22,5 +22,5 @@ export function replyReplicas(ctx: CommandContext, nodeId: Bytes | undefined): v
   const { core } = clusterOf(ctx)
   const node = readNode(ctx, nodeId)
   if (isReplica(node)) throw new ReplyError('ERR The specified node is not a master')
-  ctx.reply.bulks(node.replicas.map((replica) => core.describeNode(replica)))
+  ctx.reply.bulks(node.replicas.map((replica) => core.describeNode(replica, ctx.client.isTls)))
 }

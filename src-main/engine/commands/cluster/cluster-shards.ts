@@ -41,7 +41,7 @@ function replyNode(ctx: CommandContext, core: ClusterCore, node: ClusterNode): v
   const offset = node === core.myself ? core.facts.replicationOffset() : node.offset
   const facts: [string, string | number | bigint][] = [
     ['id', node.id],
-    ['port', node.port],
+    ...portFacts(core, node),
     ['ip', node.ip],
     ['endpoint', preferredEndpoint(core.config, node)],
   ]
@@ -55,6 +55,12 @@ function replyNode(ctx: CommandContext, core: ClusterCore, node: ClusterNode): v
     if (typeof value === 'string') ctx.reply.bulk(value)
     else ctx.reply.integer(value)
   }
+}
+
+/** Only the ports that the node has. */
+function portFacts({ config }: ClusterCore, { port, plainPort }: ClusterNode): [string, number][] {
+  const facts: [string, number][] = config.isTls === true ? [['port', plainPort], ['tls-port', port]] : [['port', port], ['tls-port', plainPort]]
+  return facts.filter(([, value]) => value !== 0)
 }
 
 function health(node: ClusterNode, offset: bigint): string {

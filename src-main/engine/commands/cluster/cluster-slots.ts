@@ -1,3 +1,4 @@
+import { clientPortOf } from '../../cluster/config.ts'
 import type { ClusterCore } from '../../cluster/core.ts'
 import { type ClusterNode, isFailed } from '../../cluster/node.ts'
 import { type OwnedRange, ownedRanges } from '../../cluster/slot-ranges.ts'
@@ -41,7 +42,7 @@ function replyNode(ctx: CommandContext, core: ClusterCore, node: ClusterNode): v
   reply.array(4)
   if (preferred === 'unknown-endpoint') reply.nil()
   else reply.bulk(preferred === 'ip' ? node.ip : node.hostname || '?')
-  reply.integer(node.port)
+  reply.integer(clientPortOf(core.config, node, ctx.client.isTls))
   reply.bulk(node.id)
   const others: [string, string][] = []
   if (preferred !== 'ip') others.push(['ip', node.ip])

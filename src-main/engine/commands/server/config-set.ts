@@ -1,6 +1,7 @@
 import { asciiLower } from '../../ascii.ts'
 import type { Bytes } from '../../bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
+import { bytesFromText } from '../../text.ts'
 import type { CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'
 import { syntaxError } from '../reply-errors.ts'
@@ -27,18 +28,39 @@ export const configSet: CommandSpec = {
     for (let i = 2; i < args.length; i += 2) pairs.push([args[i]!, args[i + 1]!])
     const conditions = { isLoading: node.isLoading || node.replication.isLoadingAside, isLocalClient: isLoopback(client.ip) }
     const moved = asciiLower(pairs.find(([name]) => MOVES_SOCKETS.has(asciiLower(name)))?.[0])
-    if (moved === undefined) {
-      node.config.set(pairs, conditions)
-      return reply.ok()
-    }
-    if (node.isInTransaction) throw new ReplyError(`ERR CONFIG SET failed (possibly related to argument '${moved}') - sockets do not move inside a transaction`)
+    const ofTls = pairs.map(([name]) => asciiLower(name)).find((name) => name.startsWith('tls-'))
+    if (moved !== undefined && node.isInTransaction) throw new ReplyError(failureText(moved, 'sockets do not move inside a transaction'))
     const before = pairs.filter(([name]) => node.config.has(name)).map(([name]) => [name, node.config.get(asciiLower(name))] as const)
+    const rollBack = (): void => node.config.set(before, conditions)
     node.config.set(pairs, conditions)
-    moveSockets(ctx, moved, () => node.config.set(before, conditions))
+    // Also if no value has changed: that is how a renewed certificate is read from the same path (applyTlsCfg).
+    if (ofTls !== undefined && !loadsTls(node)) {
+      rollBack()
+      throw new ReplyError(failureText(ofTls, 'Unable to update TLS configuration. Check server logs.'))
+    }
+    if (moved === undefined) return reply.ok()
+    moveSockets(ctx, moved, () => {
+      rollBack()
+      if (ofTls !== undefined) loadsTls(node)
+    })
   },
 }
 
-const MOVES_SOCKETS: ReadonlySet<string> = new Set(['port', 'bind'])
+const MOVES_SOCKETS: ReadonlySet<string> = new Set(['port', 'tls-port', 'bind'])
+
+function failureText(name: string, reason: string): string {
+  return `ERR CONFIG SET failed (possibly related to argument '${name}') - ${reason}`
+}
+
+function loadsTls(node: CommandContext['node']): boolean {
+  try {
+    node.tls.load()
+    return true
+  } catch (error) {
+    node.log('warning', bytesFromText(error instanceof Error ? error.message : String(error)))
+    return false
+  }
+}
 
 /**
  * Replies when the node listens on the new port or address. If it can't, restores the old settings and replies
@@ -49,8 +71,7 @@ function moveSockets({ client, node }: CommandContext, name: string, rollBack: (
   const failed = (error: unknown): void => {
     rollBack()
     node.log('warning', error instanceof Error ? error.message : String(error))
-    const reason = name === 'port' ? 'Unable to listen on this port. Check server logs.' : 'Failed to bind to specified addresses.'
-    const text = `ERR CONFIG SET failed (possibly related to argument '${name}') - ${reason}`
+    const text = failureText(name, name === 'bind' ? 'Failed to bind to specified addresses.' : 'Unable to listen on this port. Check server logs.')
     node.stats.countError(text)
     client.reply.error(text)
   }

@@ -2,10 +2,7 @@ import type { Directive } from '../directive.ts'
 import { INT_MAX, integerDirective } from '../number-directive.ts'
 import { booleanDirective, choiceDirective, textDirective } from '../text-directive.ts'
 
-/**
- * Accepted so that configuration files of TLS servers load; an embedded node only serves plain connections. Names, bounds and defaults are
- * those of Redis 7.0 (config.c, static_configs).
- */
+/** TLS. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
 export const tlsDirectives: readonly Directive[] = [
   integerDirective('tls-port', 0, 0, 65535),
   integerDirective('tls-session-cache-size', 20 * 1024, 0, INT_MAX),
@@ -17,10 +14,10 @@ export const tlsDirectives: readonly Directive[] = [
   booleanDirective('tls-session-caching', 'yes'),
   textDirective('tls-cert-file', undefined),
   textDirective('tls-key-file', undefined),
-  textDirective('tls-key-file-pass', undefined),
+  textDirective('tls-key-file-pass', undefined, { sensitive: true }),
   textDirective('tls-client-cert-file', undefined),
   textDirective('tls-client-key-file', undefined),
-  textDirective('tls-client-key-file-pass', undefined),
+  textDirective('tls-client-key-file-pass', undefined, { sensitive: true }),
   textDirective('tls-dh-params-file', undefined),
   textDirective('tls-ca-cert-file', undefined),
   textDirective('tls-ca-cert-dir', undefined),

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Bytes } from '../../bytes.ts'
 import type { Clock } from '../../ports/clock.ts'
+import { openEventOf } from '../../ports/dial.ts'
 
 /** Why a transfer stopped. `timeout`: nothing came in time; `closed`: the connection broke. */
 export type TransferFault = 'timeout' | 'closed'
@@ -57,7 +58,7 @@ export class TargetConnection {
   static async open(socket: Socket, clock: Clock, timeoutMs: number): Promise<TargetConnection> {
     const connection = new TargetConnection(socket, clock)
     let isOpen = false
-    socket.once('connect', () => {
+    socket.once(openEventOf(socket), () => {
       isOpen = true
       socket.setNoDelay(true)
       connection.wake()

@@ -25,7 +25,7 @@ export function serverLines({ node }: CommandContext): readonly string[] {
     `multiplexing_api:libuv`,
     `node_version:${process.versions.node}`,
     `process_id:${process.pid}`,
-    'process_supervised:no',
+    `process_supervised:${node.supervisor ?? 'no'}`,
     `run_id:${node.runId}`,
     `tcp_port:${node.port}`,
     `server_time_usec:${Math.floor(nowMs * 1000)}`,
