@@ -1,12 +1,19 @@
 import { appendFileSync } from 'node:fs'
 import type { Bytes } from '../engine/bytes.ts'
 import { ConfigError } from '../engine/config/config-error.ts'
+import type { Config } from '../engine/config/config.ts'
+import { mainPortOf } from '../engine/config/own-ports.ts'
 import { logLine, type LogLevel } from '../engine/log.ts'
 import { type EmbeddedNode, StoppedWhileLoading } from '../engine/embedded-node.ts'
-import { startNode } from '../engine/node.ts'
+import { readNodeConfig, startNode } from '../engine/node.ts'
+import { systemConfigFiles } from '../engine/ports/system-config-files.ts'
 import { systemPath } from '../engine/ports/system-path.ts'
+import { bytesFromText } from '../engine/text.ts'
 import { VERSION_LINE } from '../engine/version.ts'
 import type { CliIo } from './io.ts'
+import { reportToStarter, startDaemon, takeDaemonOrder } from './node-daemon.ts'
+import { writePidFile } from './node-pid-file.ts'
+import { Supervisor } from './node-supervisor.ts'
 import { keepYoungGenerationSmall } from './young-generation.ts'
 
 const USAGE = `Usage: slotscope node [/path/to/redis.conf] [options] [-]
@@ -14,12 +21,34 @@ const USAGE = `Usage: slotscope node [/path/to/redis.conf] [options] [-]
        slotscope node /path/to/sentinel.conf --sentinel
        slotscope node -v | --version | -h | --help
 
-Runs one embedded node in the foreground, with the arguments and configuration files of redis-server.
+Runs one embedded node, with the arguments and configuration files of redis-server.
 Every directive of redis.conf can be given as --name value; "-" reads more of them from standard input.
+
+Options that are often needed:
+  --port PORT               port for plain connections; 0 for none (default: 6379)
+  --bind ADDRESS            addresses to listen on (default: this machine only)
+  --dir FOLDER              where its files are
+  --requirepass PASSWORD    password of the default user
+  --aclfile FILE            users and their rules
+  --appendonly yes|no       write down every change
+  --cluster-enabled yes|no  be a node of a cluster
+  --replicaof ADDRESS       copy from this primary, given as host and port
+  --sentinel                be a sentinel
+  --tls-port PORT           port for connections with TLS
+  --tls-cert-file FILE      its certificate
+  --tls-key-file FILE       the key of its certificate
+  --tls-ca-cert-file FILE   who signs the certificates of clients and other nodes
+  --tls-auth-clients WHEN   whether clients need a certificate: yes, no or optional (default: yes)
+  --tls-cluster yes|no      TLS on the cluster bus and for MIGRATE
+  --tls-replication yes|no  TLS to its primary
+  --daemonize yes|no        run in the background
+  --pidfile FILE            where to write the id of its process
+  --logfile FILE            where to write the log (default: standard output)
+  --supervised MANAGER      whom to tell when it is ready: systemd, upstart, auto or no
 `
 
 /**
- * `slotscope node`: runs one node in this process until SIGINT, SIGTERM or SHUTDOWN.
+ * `slotscope node`: runs one node in this process until SIGINT, SIGTERM or SHUTDOWN, or starts it in the background.
  * Exit codes are redis-server's: 0 after a clean stop, 1 if the node cannot start (the reason goes to stderr).
  */
 export async function nodeCommand(argv: string[], io: CliIo): Promise<number> {
@@ -31,22 +60,55 @@ export async function nodeCommand(argv: string[], io: CliIo): Promise<number> {
     io.stdout.write(USAGE)
     return 0
   }
+  const order = await takeDaemonOrder()
+  const isDaemon = order !== undefined
+  const given = order?.argv ?? argv
+  try {
+    const files = systemConfigFiles()
+    let stdin = order?.stdin
+    const config = readNodeConfig(given, { ...files, stdin: () => (stdin ??= files.stdin()) })
+    const supervisor = new Supervisor(config.get('supervised'), io.env)
+    // A service manager watches the process that it has started, so that one must stay.
+    if (config.boolean('daemonize') && supervisor.name === undefined && !isDaemon) return await startDaemon({ argv, stdin: stdin ?? '' }, `:${mainPortOf(config)}`, io)
+    return await runNode({ argv: given, config, supervisor, isDaemon }, io).finally(() => supervisor.told)
+  } catch (error) {
+    io.stderr.write(`${startFailure(error)}\n`)
+    if (isDaemon) await reportToStarter({ failure: startFailure(error) })
+    return 1
+  }
+}
+
+interface NodeRun {
+  readonly argv: readonly string[]
+  readonly config: Config
+  readonly supervisor: Supervisor
+  readonly isDaemon: boolean
+}
+
+/** Resolves with the exit code when the node has ended. Rejects if it cannot start. */
+async function runNode({ argv, config, supervisor, isDaemon }: NodeRun, io: CliIo): Promise<number> {
   outliveTerminal(io)
-  return new Promise((resolve) => {
-    const log = logger(io, argv.includes('--sentinel'))
-    const onListening = (node: EmbeddedNode): void => {
-      log.node = node
-      keepYoungGenerationSmall()
-      stopOnSignals(node)
-      reportCrashes(node)
-    }
-    startNode({ argv, log: log.write, onListening, onCrash: () => resolve(1), onShutdown: () => resolve(0) }).catch((error: unknown) => {
-      // It was asked to stop, and onShutdown has already resolved.
-      if (error instanceof StoppedWhileLoading) return
-      io.stderr.write(`${startFailure(error)}\n`)
-      resolve(1)
-    })
+  const log = logger(io, config.isSentinel)
+  const ended = Promise.withResolvers<number>()
+  const onListening = (node: EmbeddedNode): void => {
+    log.node = node
+    keepYoungGenerationSmall()
+    stopOnSignals(node)
+    reportCrashes(node)
+    const removePidFile = writePidFile(node.services, isDaemon)
+    if (removePidFile !== undefined) process.once('exit', removePidFile)
+    supervisor.loading((level, message) => node.services.log(level, message))
+    if (isDaemon) void reportToStarter({})
+  }
+  const events = { onListening, onStopping: () => supervisor.stopping(), onCrash: () => ended.resolve(1), onShutdown: () => ended.resolve(0) }
+  startNode({ argv, log: log.write, supervisor: supervisor.name, ...events }, config).then(() => supervisor.ready(), (error: unknown) => {
+    // It was asked to stop, and onShutdown tells of the end.
+    if (error instanceof StoppedWhileLoading) return
+    // Once a daemon has listened, only its log can tell why it ended.
+    if (isDaemon) log.node?.services.log('warning', bytesFromText(startFailure(error)))
+    ended.reject(error)
   })
+  return ended.promise
 }
 
 interface Logger {

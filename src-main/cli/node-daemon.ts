@@ -1,0 +1,52 @@
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import type { Bytes } from '../engine/bytes.ts'
+import type { CliIo } from './io.ts'
+
+/*
+ * `daemonize yes`. Node.js can't fork, so the program starts itself again in a session of its own. The first process waits until the second
+ * listens: then whoever started it finds the pid file and the port, or hears why not.
+ */
+
+const DAEMON_MARK = 'SLOTSCOPE_DAEMON'
+
+/** What the daemon is started with. It gets this as a message, so that no password stays in the list of processes. */
+export interface DaemonOrder {
+  readonly argv: readonly string[]
+  /** The configuration that came from standard input. */
+  readonly stdin: Bytes
+}
+
+interface DaemonReport {
+  readonly failure?: string | undefined
+}
+
+/** @param title what the list of processes shows after `node` @returns the exit code of the first process */
+export function startDaemon(order: DaemonOrder, title: string, io: CliIo): Promise<number> {
+  const daemon = fork(process.argv[1]!, ['node', title], { detached: true, stdio: ['ignore', 'ignore', 'ignore', 'ipc'], env: { ...io.env, [DAEMON_MARK]: '1' } })
+  return new Promise<DaemonReport>((resolve) => {
+    daemon.once('message', (report) => resolve(report as DaemonReport))
+    daemon.on('error', (error) => resolve({ failure: `slotscope node: can't start in the background: ${error.message}` }))
+    daemon.once('disconnect', () => resolve({ failure: 'slotscope node: the process in the background ended before it listened' }))
+    daemon.send(order)
+  }).then(({ failure }) => {
+    if (daemon.connected) daemon.disconnect()
+    daemon.unref()
+    if (failure !== undefined) io.stderr.write(`${failure}\n`)
+    return failure === undefined ? 0 : 1
+  })
+}
+
+/** Undefined unless this process is a daemon that was just started. */
+export async function takeDaemonOrder(): Promise<DaemonOrder | undefined> {
+  if (process.env[DAEMON_MARK] === undefined || process.send === undefined) return undefined
+  // Scripts of a sentinel inherit the environment.
+  Reflect.deleteProperty(process.env, DAEMON_MARK)
+  const [order] = await once(process, 'message')
+  return order as DaemonOrder
+}
+
+/** Lets the first process end. Does nothing once it has. */
+export function reportToStarter(report: DaemonReport): Promise<void> {
+  return new Promise((resolve) => (process.connected ? process.send?.(report, () => resolve()) : resolve()))
+}
