@@ -1,3 +1,5 @@
+import { accessIn } from './sandbox/access/access.ts'
+import { readTls, type SandboxTls, tlsFilesIn } from './sandbox/access/tls-files.ts'
 import { Sandbox } from './sandbox/sandbox.ts'
 import { primaryNameOf } from './sandbox/modes/modes.ts'
 import type { SandboxOptions } from './sandbox/options.ts'
@@ -6,7 +8,7 @@ import type { SandboxNode, SandboxSnapshot } from './sandbox/snapshot.ts'
 export { SandboxRefusal } from './sandbox/refusal.ts'
 export type { SandboxRefusalCode } from './sandbox/refusal.ts'
 export type { SandboxEngine } from './sandbox/engines.ts'
-export type { SandboxNode, SandboxOptions, SandboxSnapshot }
+export type { SandboxNode, SandboxOptions, SandboxSnapshot, SandboxTls }
 
 export interface Address {
   readonly host: string
@@ -24,6 +26,10 @@ export interface RunningSandbox extends AsyncDisposable {
   readonly sentinels: readonly Address[]
   /** The name by which the sentinels know the primary; undefined in other modes. */
   readonly primaryName: string | undefined
+  /** What clients need for TLS, as ioredis takes it; undefined without TLS. */
+  readonly tls: SandboxTls | undefined
+  /** The password that it was given, now or when its kept data were made. */
+  readonly password: string | undefined
   /** The current state of the nodes. */
   readonly nodes: readonly SandboxNode[]
   /** Starts empty nodes beside those of a cluster. They wait until something lets them join: `slotscope trib grow`, or CLUSTER MEET. */
@@ -50,6 +56,7 @@ export interface RunningSandbox extends AsyncDisposable {
 export async function startSandbox(options: SandboxOptions = {}): Promise<RunningSandbox> {
   const sandbox = new Sandbox(options)
   const { name, mode, readyMs = 0 } = await sandbox.start()
+  const { tls, password } = accessIn(sandbox.folder!)
   const addressesOf = (isSentinel: boolean): Address[] => sandbox.snapshot.nodes.filter(({ role, membership }) => membership === 'member' && (role === 'sentinel') === isSentinel).map(({ host, port }) => ({ host, port }))
   return {
     name,
@@ -59,6 +66,8 @@ export async function startSandbox(options: SandboxOptions = {}): Promise<Runnin
     },
     sentinels: addressesOf(true),
     primaryName: primaryNameOf(mode),
+    tls: tls ? readTls(tlsFilesIn(sandbox.folder!)) : undefined,
+    password,
     get nodes() {
       return sandbox.snapshot.nodes
     },

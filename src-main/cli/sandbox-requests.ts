@@ -7,6 +7,7 @@ import { listSandboxes, nodesIn, type SandboxListing } from '../sandbox/data-fol
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import type { SandboxNode } from '../sandbox/snapshot.ts'
 import type { CliIo } from './io.ts'
+import { accessFacts, accessFlags } from './sandbox-access.ts'
 import { wholeNumber } from './whole-number.ts'
 
 const FAULTS: readonly NodeDeed[] = ['kill', 'shutdown', 'pause', 'resume', 'restart']
@@ -55,7 +56,7 @@ function addNodes(name: string | undefined, count: number, json: boolean, io: Cl
     io.stdout.write(`Started ${addresses}\n`)
     const members = sandbox.description === undefined ? [] : nodesIn(sandbox.description).filter(({ membership }) => membership === 'member')
     const seed = members.find(({ status }) => status === 'running')
-    if (seed !== undefined) io.stdout.write(`To let ${count === 1 ? 'it' : 'them'} join: slotscope trib grow${replicasOption(members, count)} ${formatAddress(seed)} ${addresses}\n`)
+    if (seed !== undefined) io.stdout.write(`To let ${count === 1 ? 'it' : 'them'} join: slotscope trib grow${accessFlags(accessFacts(sandbox.path))}${replicasOption(members, count)} ${formatAddress(seed)} ${addresses}\n`)
   })
 }
 
@@ -67,7 +68,7 @@ function replicasOption(members: readonly SandboxNode[], count: number): string 
 }
 
 /** The sandbox of that name, or the only one that runs. @throws SandboxRefusal NOT_FOUND */
-function runningSandbox(name: string | undefined): Pick<SandboxListing, 'name' | 'description'> {
+function runningSandbox(name: string | undefined): Pick<SandboxListing, 'name' | 'description'> & { readonly path?: string } {
   const running = listSandboxes().filter(({ pid }) => pid !== undefined)
   if (name !== undefined) return running.find((one) => one.name === name) ?? { name, description: undefined }
   if (running.length === 1) return running[0]!

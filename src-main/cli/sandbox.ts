@@ -1,5 +1,6 @@
 import { Option } from 'commander'
 import type { Command } from 'commander'
+import type { AccessOptions } from '../sandbox/access/access.ts'
 import { listSandboxes, nodesIn } from '../sandbox/data-folder.ts'
 import { SANDBOX_ENGINES } from '../sandbox/engines.ts'
 import type { SandboxEngine } from '../sandbox/engines.ts'
@@ -12,12 +13,13 @@ import { Sandbox } from '../sandbox/sandbox.ts'
 import type { SandboxNode, SandboxSnapshot } from '../sandbox/snapshot.ts'
 import { quietProgram, runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
+import { type AccessFacts, accessFacts, connectingLines } from './sandbox-access.ts'
 import { addRequests } from './sandbox-requests.ts'
 import { untilSignalled } from './until-signalled.ts'
 import { wholeNumber } from './whole-number.ts'
 import { greatest, least } from '../engine/extremes.ts'
 
-interface UpOptions {
+interface UpOptions extends AccessOptions {
   readonly name?: string
   readonly masters?: number
   readonly replicas?: number
@@ -61,6 +63,9 @@ function addUpOptions(up: Command): Command {
     .addOption(new Option('--engine <engine>', 'which kind of nodes to run (default: "embedded")').choices([...SANDBOX_ENGINES]))
     .addOption(new Option('--node-timeout <ms>', "cluster-node-timeout, or Sentinel's down-after-milliseconds (default: 5000)").argParser(wholeNumber(100, 600_000)))
     .addOption(new Option('--atomic-slot-migration <dialect>', "embedded nodes offer Valkey 9's CLUSTER MIGRATESLOTS, Redis 8.4's CLUSTER MIGRATION, or both (default: \"none\")").choices([...ATOMIC_DIALECTS]))
+    .option('--tls', 'speak only TLS, with certificates of an authority made for this sandbox')
+    .addOption(new Option('--password <password>', 'password of the default user').env('SLOTSCOPE_SANDBOX_PASSWORD'))
+    .option('--acl <file>', 'ACL file with the users of every node')
     .option('--keep', 'keep the data when it stops; the next start with this name uses it again', false)
     .option('--json', 'print the ready line as JSON', false)
 }
@@ -78,6 +83,9 @@ async function runSandbox(options: UpOptions, io: CliIo): Promise<number> {
     mode: options.mode,
     nodeTimeoutMs: options.nodeTimeout,
     atomicSlotMigration: options.atomicSlotMigration,
+    tls: options.tls,
+    password: options.password,
+    acl: options.acl,
     keep: options.keep,
     onChange: (snapshot) => {
       reportCrash(snapshot)
@@ -88,7 +96,9 @@ async function runSandbox(options: UpOptions, io: CliIo): Promise<number> {
   void signalled.then(() => sandbox.stop())
   try {
     const ready = await sandbox.start()
-    io.stdout.write(`${options.json ? readyJson(ready) : readyLine(ready)}\n`)
+    const access = accessFacts(sandbox.folder)
+    const lines = options.json ? [readyJson(ready, access)] : [readyLine(ready), ...(access === undefined ? [] : connectingLines(access, ready))]
+    io.stdout.write(`${lines.join('\n')}\n`)
   } catch (failure) {
     return refused(failure, io, cancel)
   }
@@ -141,7 +151,7 @@ function nodesInWords(nodes: readonly SandboxNode[], mode: SandboxModeName | und
   return `${inWords(members.map(({ role }) => role))}${beside}`
 }
 
-function readyJson({ sandboxId, name, engine, mode, readyMs, nodes }: SandboxSnapshot): string {
+function readyJson({ sandboxId, name, engine, mode, readyMs, nodes }: SandboxSnapshot, access: AccessFacts | undefined): string {
   return JSON.stringify({
     event: 'ready',
     sandboxId,
@@ -150,6 +160,7 @@ function readyJson({ sandboxId, name, engine, mode, readyMs, nodes }: SandboxSna
     mode,
     primaryName: primaryNameOf(mode),
     ms: readyMs,
+    ...access,
     nodes: nodes.map(({ nodeId, role, host, port }) => ({ id: nodeId, role, host, port })),
   })
 }

@@ -1,10 +1,12 @@
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
 import { countSlots, parseClusterNodes, type ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
-import { NodeConnection } from '../explorer/node-connection.ts'
+import type { NodeConnection } from '../explorer/node-connection.ts'
+import { connectTo } from './connect.ts'
 import { HOST } from './host.ts'
 import type { RoleKeeper } from './kept-roles.ts'
 import { myselfIn, type NodeBeliefs } from './members.ts'
+import type { NodePlace } from './modes/mode.ts'
 import type { NodeBoard } from './node-board.ts'
 import type { SandboxNode } from './snapshot.ts'
 
@@ -14,6 +16,7 @@ const ANSWER_TIMEOUT_MS = 2000
 /** Follows who belongs to a cluster, and in which role, by what one of its primaries says. */
 export class ClusterWatch implements RoleKeeper {
   readonly #board: NodeBoard
+  readonly #placeOf: (port: number) => NodePlace
   readonly #timer: NodeJS.Timeout
   /** The ids of nodes that have served slots. */
   readonly #served = new Set<string>()
@@ -25,9 +28,10 @@ export class ClusterWatch implements RoleKeeper {
   #onBuilt: (() => void) | undefined
 
   /** @param onBuilt for nodes that were started empty: called once, when every slot has an owner. Until then nobody can leave. */
-  constructor(board: NodeBoard, onBuilt?: () => void) {
+  constructor(board: NodeBoard, placeOf: (port: number) => NodePlace, onBuilt?: () => void) {
     this.#onBuilt = onBuilt
     this.#board = board
+    this.#placeOf = placeOf
     this.#timer = setInterval(() => void this.note(), LOOK_EVERY_MS)
     this.#timer.unref()
   }
@@ -89,10 +93,11 @@ export class ClusterWatch implements RoleKeeper {
 
   /** Undefined if it doesn't answer: it may be paused, or has just ended. */
   async #beliefsOf(port: number): Promise<NodeBeliefs | undefined> {
+    if (this.#isClosed) return undefined
     try {
       if (this.#connection?.address.port !== port || !this.#connection.isOpen) {
         this.#connection?.close()
-        this.#connection = await NodeConnection.open({ address: { host: HOST, port }, connectTimeoutMs: ANSWER_TIMEOUT_MS, commandTimeoutMs: ANSWER_TIMEOUT_MS })
+        this.#connection = await connectTo(this.#placeOf(port), ANSWER_TIMEOUT_MS)
         if (this.#isClosed) this.#connection.close()
       }
       return parseClusterNodes(replyBytes(await this.#connection.send(['CLUSTER', 'NODES'])) ?? '')

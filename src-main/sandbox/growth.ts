@@ -1,10 +1,11 @@
 import { greatest } from '../engine/extremes.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { withNode } from './connect.ts'
 import { HOST } from './host.ts'
 import { SANDBOX_MODES } from './modes/modes.ts'
 import { reserveNear, type PortReservation } from './ports.ts'
-import { withNode } from './places.ts'
+import { placeOf } from './places.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { SandboxNodes } from './sandbox-nodes.ts'
 
@@ -42,6 +43,6 @@ export async function reserveUnused(nodes: Pick<SandboxNodes, 'board' | 'hold'>,
 
 async function startNewcomer(nodes: SandboxNodes, port: number): Promise<void> {
   await nodes.start(port)
-  const nodeId = await withNode(port, async (connection) => replyBytes(await connection.send(['CLUSTER', 'MYID'])))
+  const nodeId = await withNode(placeOf(nodes.folder, port), async (connection) => replyBytes(await connection.send(['CLUSTER', 'MYID'])))
   nodes.board.identify([{ port, nodeId: nodeId ?? '', role: 'primary' }])
 }

@@ -4,10 +4,10 @@ import type { Bytes } from '../engine/bytes.ts'
 import { bytesFromText } from '../engine/text.ts'
 import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
-import { NodeConnection } from '../explorer/node-connection.ts'
-import { HOST } from './host.ts'
+import type { NodeConnection } from '../explorer/node-connection.ts'
+import { connectTo } from './connect.ts'
 import { leftNodeFolders, type LeftNodeFolder } from './data-folder.ts'
-import { passwordIn } from './node-files.ts'
+import { placeIn } from './places.ts'
 
 const ANSWER_TIMEOUT_MS = 2000
 /** A server that is told to stop saves its data first. */
@@ -23,7 +23,7 @@ export async function endLeftServers(root?: string): Promise<void> {
 }
 
 async function endLeftServer({ path, port, isKept }: LeftNodeFolder): Promise<void> {
-  const connection = await NodeConnection.open({ address: { host: HOST, port }, credentials: { password: passwordIn(path) }, connectTimeoutMs: ANSWER_TIMEOUT_MS, commandTimeoutMs: ANSWER_TIMEOUT_MS }).catch(() => undefined)
+  const connection = await connectIn(path, port).catch(() => undefined)
   if (connection === undefined) return
   try {
     if ((await folderOf(connection)) !== bytesFromText(realpathSync(path))) return
@@ -34,6 +34,11 @@ async function endLeftServer({ path, port, isKept }: LeftNodeFolder): Promise<vo
   } finally {
     connection.close()
   }
+}
+
+/** Also rejects if the folder has lost its certificates, which must not keep other sandboxes from starting. */
+async function connectIn(path: string, port: number): Promise<NodeConnection> {
+  return connectTo(placeIn(path, port), ANSWER_TIMEOUT_MS)
 }
 
 /** The folder in which a server runs. Sentinels have no CONFIG, but they say where their configuration file is. */

@@ -1,16 +1,17 @@
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { portSettings, provideUsersFile, sentinelLogins, serverLogins } from './access/node-access.ts'
 import type { Setting } from './modes/mode.ts'
-import { SANDBOX_MODES } from './modes/modes.ts'
-import { configFileIn, isSentinelFolder, writeConfigFile } from './node-files.ts'
+import { primaryNameOf, SANDBOX_MODES } from './modes/modes.ts'
+import { configFileIn, isSentinelFolder, writeConfigFile, writeLoginsFile } from './node-files.ts'
 import type { SandboxPlan } from './options.ts'
 
 /**
  * redis.conf settings of a sandbox's servers; the host adds `dir`. A real server gets only settings that every version with cluster mode
- * (3.0 and later) knows, because it won't start with one it doesn't know.
+ * (3.0 and later) knows, because it won't start with one it doesn't know. Those for TLS and users come only if they are asked for.
  */
 export function serverSettings({ host, port }: NodeAddress, plan: SandboxPlan): Setting[] {
   return [
-    ['port', String(port)],
+    ...portSettings(port, plan.access),
     ['bind', host],
     // Only sandboxes whose data are kept write to disk. With `save`, a clean stop saves them if at least one key has changed.
     ['appendonly', plan.appendOnly ? 'yes' : 'no'],
@@ -37,14 +38,17 @@ export function writeConfigFiles(nodes: readonly NodeAddress[], plan: SandboxPla
   const files = SANDBOX_MODES[plan.mode].files?.(nodes, plan) ?? []
   files.forEach(({ kind, settings }, index) => {
     const node = nodes[index]!
-    const shared: readonly Setting[] = kind === 'server' ? serverSettings(node, plan) : [['port', String(node.port)], ['bind', node.host]]
-    writeConfigFile(folderOf(node.port), kind, [...shared, ...settings])
+    const shared: readonly Setting[] = kind === 'server' ? serverSettings(node, plan) : [...portSettings(node.port, plan.access), ['bind', node.host]]
+    const logins = kind === 'server' ? serverLogins(plan.access) : sentinelLogins(plan.access, primaryNameOf(plan.mode)!)
+    writeConfigFile(folderOf(node.port), kind, [...shared, ...settings, ...logins])
   })
 }
 
-/** With what a node is started on its folder, for the first time or again. */
-export function startArguments(address: NodeAddress, plan: SandboxPlan, folder: string): string[] {
+/** Makes a node's folder ready for its start, the first or a later one. @returns the arguments to start it with */
+export function prepareStart(address: NodeAddress, plan: SandboxPlan, folder: string): string[] {
+  provideUsersFile(folder, plan.access)
   const file = configFileIn(folder)
-  if (file === undefined) return nodeArguments(address, plan)
-  return isSentinelFolder(folder) ? [file, '--sentinel'] : [file]
+  if (file !== undefined) return isSentinelFolder(folder) ? [file, '--sentinel'] : [file]
+  const logins = serverLogins(plan.access)
+  return [...(logins.length === 0 ? [] : [writeLoginsFile(folder, logins)]), ...nodeArguments(address, plan)]
 }

@@ -12,6 +12,7 @@ import type { ConfigFile, Setting } from './modes/mode.ts'
  */
 
 const NAMES = { server: 'redis.conf', sentinel: 'sentinel.conf' } as const
+const LOGINS_FILE = 'logins.conf'
 /** The `cluster-config-file` of a cluster's nodes, in which each keeps what it knows of the others. */
 export const CLUSTER_FILE = 'nodes.conf'
 /** Both names that the setting has had. */
@@ -27,8 +28,19 @@ export function isSentinelFolder(folder: string): boolean {
 }
 
 export function writeConfigFile(folder: string, kind: ConfigFile['kind'], settings: readonly Setting[]): void {
+  writeSettings(join(folder, NAMES[kind]), settings)
+}
+
+/** For the passwords of a node whose other settings are on its command line. @returns the file's path */
+export function writeLoginsFile(folder: string, settings: readonly Setting[]): string {
+  const path = join(folder, LOGINS_FILE)
+  writeSettings(path, settings)
+  return path
+}
+
+function writeSettings(path: string, settings: readonly Setting[]): void {
   const lines = settings.map(([name, value]) => `${name} ${value === '' ? '""' : value}\n`)
-  writeFileSync(join(folder, NAMES[kind]), lines.join(''), { encoding: 'latin1', mode: 0o600 })
+  writeFileSync(path, lines.join(''), { encoding: 'latin1', mode: 0o600 })
 }
 
 /** The password that the node asks of its clients; undefined if it asks for none. */

@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os'
+import { type AccessOptions, OPEN_ACCESS, type SandboxAccess } from './access/access.ts'
 import type { SandboxEngine } from './engines.ts'
 import type { Amount, ModePlan } from './modes/mode.ts'
 import { SANDBOX_MODES, type SandboxModeName } from './modes/modes.ts'
@@ -9,7 +10,7 @@ import type { SandboxSnapshot, SandboxStepProgress } from './snapshot.ts'
 export const ATOMIC_DIALECTS = ['none', 'valkey', 'redis', 'both'] as const
 export type AtomicDialects = (typeof ATOMIC_DIALECTS)[number]
 
-export interface SandboxOptions {
+export interface SandboxOptions extends AccessOptions {
   /** "sandbox-1" or the next free number when left out. */
   readonly name?: string | undefined
   /** Primaries of a cluster; 3 when left out, and at least 3 (a cluster with fewer cannot fail over). Other modes have one. */
@@ -45,14 +46,15 @@ export interface SandboxPlan extends ModePlan {
   readonly keep: boolean
   /** Nodes write down every change at once. Without that, one that is killed would come back empty, and its replicas would copy that. */
   readonly appendOnly: boolean
+  readonly access: SandboxAccess
 }
 
 /** The options with every default filled in. */
-export function planOf(options: SandboxOptions): SandboxPlan {
+export function planOf(options: SandboxOptions, access = OPEN_ACCESS): SandboxPlan {
   const { engine = 'embedded', mode = 'cluster', chain = false, nodeTimeoutMs = 5_000, atomicSlotMigration = 'none', keep = false } = options
   const { masters = SANDBOX_MODES[mode].masters.usual, replicas = SANDBOX_MODES[mode].replicas.usual } = options
   const threads = options.threads ?? defaultThreadCount(nodeCount({ masters, replicas, mode }))
-  return { masters, replicas, chain, engine, mode, nodeTimeoutMs, atomicSlotMigration, threads, keep, appendOnly: keep }
+  return { masters, replicas, chain, engine, mode, nodeTimeoutMs, atomicSlotMigration, threads, keep, appendOnly: keep, access }
 }
 
 export function nodeCount({ masters, replicas, mode }: Pick<SandboxPlan, 'masters' | 'replicas' | 'mode'>): number {
@@ -69,6 +71,9 @@ export function checkOptions(options: SandboxOptions): void {
   checkAmount(mode, replicas, SANDBOX_MODES[mode].replicas, ['replica for each primary', 'replicas for each primary'])
   for (const name of ['chain', 'nodeTimeoutMs', 'atomicSlotMigration'] as const) {
     if (asked[name] && !SANDBOX_MODES[mode].takes.includes(name)) throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" has no ${WORDS[name]}`)
+  }
+  if (options.acl !== undefined && SANDBOX_MODES[mode].sentinels > 0) {
+    throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" takes a password but no ACL file, because sentinels don't know the commands in its rules`)
   }
 }
 

@@ -1,27 +1,23 @@
-import { NodeConnection } from '../explorer/node-connection.ts'
+import { dirname } from 'node:path'
+import { accessIn, ownCredentials } from './access/access.ts'
+import { readTls, tlsFilesIn } from './access/tls-files.ts'
 import type { DataFolder } from './data-folder.ts'
 import { HOST } from './host.ts'
 import type { NodePlace } from './modes/mode.ts'
-import { passwordIn } from './node-files.ts'
+import { configFileIn, passwordIn } from './node-files.ts'
 
-const ANSWER_TIMEOUT_MS = 10_000
+/** How to reach the node of that folder. One that has a configuration file may have been given another password since it started. */
+export function placeIn(nodeFolder: string, port: number): NodePlace {
+  const sandboxPath = dirname(nodeFolder)
+  const access = accessIn(sandboxPath)
+  const credentials = access.users === undefined && configFileIn(nodeFolder) !== undefined ? { password: passwordIn(nodeFolder) } : ownCredentials(access)
+  return { host: HOST, port, ...credentials, tls: access.tls ? readTls(tlsFilesIn(sandboxPath)) : undefined }
+}
 
-/** How to reach these nodes, with the passwords that their files ask for. */
+export function placeOf(folder: DataFolder, port: number): NodePlace {
+  return placeIn(folder.nodeFolder(port), port)
+}
+
 export function placesOf(folder: DataFolder, ports: readonly number[]): NodePlace[] {
-  return ports.map((port) => ({ host: HOST, port, password: passwordIn(folder.nodeFolder(port)) }))
-}
-
-/** Connects to a node of a cluster. It has no configuration file, and so no password. @throws ConnectFailure */
-export function connectTo(port: number): Promise<NodeConnection> {
-  return NodeConnection.open({ address: { host: HOST, port }, connectTimeoutMs: ANSWER_TIMEOUT_MS, commandTimeoutMs: ANSWER_TIMEOUT_MS })
-}
-
-/** Connects to a node of a cluster for as long as `ask` takes. @throws ConnectFailure */
-export async function withNode<T>(port: number, ask: (connection: NodeConnection) => Promise<T>): Promise<T> {
-  const connection = await connectTo(port)
-  try {
-    return await ask(connection)
-  } finally {
-    connection.close()
-  }
+  return ports.map((port) => placeOf(folder, port))
 }

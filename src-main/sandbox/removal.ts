@@ -2,10 +2,11 @@ import { replyBytes } from '../engine/resp/reply-value.ts'
 import { parseClusterNodes } from '../explorer/cluster-nodes-text.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NodeConnection } from '../explorer/node-connection.ts'
+import { connectTo, withNode } from './connect.ts'
 import { HOST } from './host.ts'
 import { countLoneKeys } from './lone-keys.ts'
 import { myselfIn, type NodeBeliefs } from './members.ts'
-import { connectTo, withNode } from './places.ts'
+import { placeOf } from './places.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { SandboxNodes } from './sandbox-nodes.ts'
 
@@ -44,10 +45,10 @@ export async function removeIdleNodes(nodes: SandboxNodes): Promise<void> {
   }
 }
 
-async function membersOf({ board }: SandboxNodes): Promise<Member[]> {
+async function membersOf({ board, folder }: SandboxNodes): Promise<Member[]> {
   const running = board.list.filter(({ membership, status }) => membership === 'member' && status === 'running')
   const asked = await Promise.allSettled(running.map(async ({ port }): Promise<Member> => {
-    const connection = await connectTo(port)
+    const connection = await connectTo(placeOf(folder, port))
     return { connection, beliefs: parseClusterNodes(replyBytes(await connection.send(['CLUSTER', 'NODES'])) ?? '') }
   }))
   return asked.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
@@ -65,10 +66,10 @@ function serves(beliefs: NodeBeliefs, slot: number): boolean {
 async function whileItRuns<T>(nodes: SandboxNodes, port: number, ask: (connection: NodeConnection) => Promise<T>): Promise<T> {
   const { status } = nodes.board.at(port)
   if (status === 'paused') await nodes.resume(port)
-  if (status === 'running' || status === 'paused') return withNode(port, ask)
+  if (status === 'running' || status === 'paused') return withNode(placeOf(nodes.folder, port), ask)
   await nodes.startAlone(port)
   try {
-    return await withNode(port, ask)
+    return await withNode(placeOf(nodes.folder, port), ask)
   } finally {
     await nodes.host.stop(port)
   }

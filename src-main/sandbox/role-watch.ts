@@ -1,7 +1,8 @@
 import type { RespValue } from '../engine/resp/reply-value.ts'
 import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
-import { NodeConnection } from '../explorer/node-connection.ts'
+import type { NodeConnection } from '../explorer/node-connection.ts'
+import { connectTo } from './connect.ts'
 import type { NodePlace } from './modes/mode.ts'
 
 const LOOK_EVERY_MS = 1000
@@ -49,11 +50,11 @@ export class RoleWatch {
     return this.#connectionTo(place).then((connection) => connection.send(['ROLE'])).catch(() => undefined)
   }
 
-  async #connectionTo({ host, port, password }: NodePlace): Promise<NodeConnection> {
-    const known = this.#connections.get(port)
+  async #connectionTo(place: NodePlace): Promise<NodeConnection> {
+    const known = this.#connections.get(place.port)
     if (known?.isOpen === true) return known
-    const connection = await NodeConnection.open({ address: { host, port }, credentials: { password }, connectTimeoutMs: ANSWER_TIMEOUT_MS, commandTimeoutMs: ANSWER_TIMEOUT_MS })
-    this.#connections.set(port, connection)
+    const connection = await connectTo(place, ANSWER_TIMEOUT_MS)
+    this.#connections.set(place.port, connection)
     return connection
   }
 }

@@ -1,14 +1,14 @@
 import { rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { SendRedirects } from '../engine/redirect-batches.ts'
-import { NodeConnection } from '../explorer/node-connection.ts'
+import { connectTo } from './connect.ts'
 import type { DataFolder } from './data-folder.ts'
 import { HOST } from './host.ts'
 import type { NodeHost } from './hosts/node-host.ts'
 import type { NodeBoard } from './node-board.ts'
-import { startArguments } from './node-config.ts'
+import { prepareStart } from './node-config.ts'
 import type { SandboxPlan } from './options.ts'
-import { placesOf } from './places.ts'
+import { placeOf } from './places.ts'
 import type { PortReservation } from './ports.ts'
 import { asRefusal } from './refusal.ts'
 
@@ -81,7 +81,7 @@ export class SandboxNodes {
 
   #startWith(port: number, more: readonly string[]): Promise<void> {
     const folder = this.folder.nodeFolder(port)
-    return this.host.start({ host: HOST, port, folder, argv: [...startArguments({ host: HOST, port }, this.plan, folder), ...more] })
+    return this.host.start({ host: HOST, port, folder, argv: [...prepareStart({ host: HOST, port }, this.plan, folder), ...more] })
   }
 
   /** Like kill -9. */
@@ -157,10 +157,9 @@ export class SandboxNodes {
   async #save(port: number): Promise<void> {
     const { role, status } = this.board.at(port)
     if (role === 'sentinel' || status !== 'running') return
-    const [place] = placesOf(this.folder, [port])
-    const connection = await NodeConnection.open({ address: { host: HOST, port }, credentials: { password: place?.password }, commandTimeoutMs: SAVING_TIMEOUT_MS }).catch(() => undefined)
+    const connection = await connectTo(placeOf(this.folder, port)).catch(() => undefined)
     // A node that doesn't answer may be restarted for just that reason.
-    await connection?.send(['SAVE']).catch(() => undefined)
+    await connection?.send(['SAVE'], SAVING_TIMEOUT_MS).catch(() => undefined)
     connection?.close()
     this.#savedAtMs.set(port, this.#snapshotTimeMs(port))
   }

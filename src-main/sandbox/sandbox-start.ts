@@ -49,17 +49,18 @@ export class SandboxStart {
   async join(): Promise<void> {
     const { folder, board, host, plan } = this.#nodes
     const members = board.list.filter(({ membership }) => membership === 'member')
+    this.#checkCancelled()
+    const places = placesOf(folder, members.map(({ port }) => port))
     if (folder.kept === undefined && this.#mode.form !== undefined) {
-      this.#checkCancelled()
       this.#onStep('create', 0, 1)
-      await this.#mode.form(host, members.map(({ host, port }) => ({ host, port })), plan, this.#signal)
+      await this.#mode.form(host, places, plan, this.#signal)
       this.#onStep('create', 1, 1)
     }
     let shown = -1
     const onAgreed = (nodes: number): void => {
       if (nodes !== shown) this.#onStep('agree', (shown = nodes), members.length)
     }
-    board.identify(await this.#mode.untilReady(placesOf(folder, members.map(({ port }) => port)), { ...this.#readyOptions(members.length), onAgreed }))
+    board.identify(await this.#mode.untilReady(places, { ...this.#readyOptions(members.length), onAgreed }))
   }
 
   /** Nodes that are no members of the cluster stay stopped. */

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { randomUUID } from 'node:crypto'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import type { SendRedirects } from '../engine/redirect-batches.ts'
+import { prepareAccess } from './access/access.ts'
 import { ClusterWatch } from './cluster-watch.ts'
 import { openControl } from './control.ts'
 import type { ControlRequest, ControlSocket } from './control.ts'
@@ -16,6 +17,7 @@ import { SANDBOX_MODES } from './modes/modes.ts'
 import { NodeBoard } from './node-board.ts'
 import { checkOptions, planOf } from './options.ts'
 import type { SandboxOptions, SandboxPlan } from './options.ts'
+import { placeOf } from './places.ts'
 import { asRefusal, SandboxRefusal } from './refusal.ts'
 import { removeIdleNodes, removeNode } from './removal.ts'
 import { SandboxNodes } from './sandbox-nodes.ts'
@@ -161,7 +163,9 @@ export class Sandbox {
     const { kept } = folder
     const options = kept === undefined ? this.#options : optionsOnKept(this.#options, kept)
     checkOptions(options)
-    const plan = planOf({ ...options, keep: this.#plan.keep || kept !== undefined })
+    const access = await prepareAccess(options, { name: folder.name, path: folder.path, isKept: kept !== undefined })
+    this.#cancel.signal.throwIfAborted()
+    const plan = planOf({ ...options, keep: this.#plan.keep || kept !== undefined }, access)
     this.#plan = kept === undefined ? plan : { ...plan, appendOnly: kept.appendOnly ?? false }
     const host = makeHost(this.#plan.engine, this.#plan.threads, (port, end) => this.#board.setStatus(port, end.status, end.reason))
     const nodes = (this.#nodes = new SandboxNodes({ host, folder, board: this.#board, plan: this.#plan }))
@@ -175,7 +179,7 @@ export class Sandbox {
     this.#control = await openControl(folder.path, this.sandboxId, (request) => this.#obey(request))
     this.#describe({ control: this.#control.path })
     const onBuilt = mode === 'empty' ? () => this.#becomeCluster() : undefined
-    this.#roles = SANDBOX_MODES[mode].files === undefined ? new ClusterWatch(this.#board, onBuilt) : new KeptRoles(folder, this.#board)
+    this.#roles = SANDBOX_MODES[mode].files === undefined ? new ClusterWatch(this.#board, (port) => placeOf(folder, port), onBuilt) : new KeptRoles(folder, this.#board)
   }
 
   /** From now on it is a cluster like any other, also at its next start. */

@@ -4,15 +4,18 @@ import { createCluster } from '../../trib/api.ts'
 import { planCreate } from '../../trib/plan/create-plan.ts'
 import type { NodeHost } from '../hosts/node-host.ts'
 import { BUS_PORT_OFFSET } from '../ports.ts'
+import type { NodePlace } from './mode.ts'
 
 /**
  * Joins fresh nodes into one cluster, laid out as by `slotscope trib create`, without asking for confirmation. A host that runs the nodes
  * itself tells each of them everything at once; other nodes are introduced to each other over the wire. Doesn't wait until the cluster is
  * ready: the caller checks that.
  */
-export async function formCluster(host: NodeHost, nodes: readonly NodeAddress[], replicas: number, signal: AbortSignal): Promise<void> {
+export async function formCluster(host: NodeHost, places: readonly NodePlace[], replicas: number, signal: AbortSignal): Promise<void> {
+  const nodes = places.map((place) => ({ host: place.host, port: place.port }))
   if (host.found) return host.found((nodeIdOf) => foundingMembers(nodes, replicas, nodeIdOf))
-  await createCluster({ nodes: [...nodes], replicas, signal, waitForOk: false, onEvent: () => undefined, confirm: () => Promise.resolve(true) })
+  const { username, password, tls } = places[0]!
+  await createCluster({ nodes, credentials: { username, password }, tls, replicas, signal, waitForOk: false, onEvent: () => undefined, confirm: () => Promise.resolve(true) })
 }
 
 function foundingMembers(addresses: readonly NodeAddress[], replicas: number, nodeIdOf: (port: number) => string): FoundingMember[] {

@@ -1,3 +1,4 @@
+import type { Credentials, TlsSettings } from '../../explorer/credentials.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { NodeHost } from '../hosts/node-host.ts'
 
@@ -21,9 +22,8 @@ export interface NodeIdentity {
 }
 
 /** A node as a mode reaches it. */
-export interface NodePlace extends NodeAddress {
-  /** What its own configuration file asks of clients. */
-  readonly password?: string | undefined
+export interface NodePlace extends NodeAddress, Credentials {
+  readonly tls?: TlsSettings | undefined
 }
 
 export interface ReadyOptions {
@@ -72,7 +72,7 @@ export interface SandboxMode {
   /** The name by which the sentinels know the primary. */
   readonly primaryName?: string
   /** Joins nodes that have just been started on empty folders. Needn't wait until they are ready. Undefined if they know each other already, or are to stay apart. */
-  form?(host: NodeHost, nodes: readonly NodeAddress[], plan: ModePlan, signal: AbortSignal): Promise<void>
+  form?(host: NodeHost, nodes: readonly NodePlace[], plan: ModePlan, signal: AbortSignal): Promise<void>
   /** Waits until the nodes can be used, and could take over from each other. @throws SandboxRefusal TIMEOUT, CANCELLED */
   untilReady(nodes: readonly NodePlace[], options: ReadyOptions): Promise<NodeIdentity[]>
 }

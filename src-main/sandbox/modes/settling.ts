@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
-import { NodeConnection } from '../../explorer/node-connection.ts'
+import type { NodeConnection } from '../../explorer/node-connection.ts'
+import { connectTo } from '../connect.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 
@@ -50,8 +51,8 @@ function cutOff(failure: unknown): Look {
   throw failure
 }
 
-function connect({ host, port, password }: NodePlace): Promise<NodeConnection> {
-  return NodeConnection.open({ address: { host, port }, credentials: { password }, commandTimeoutMs: REPLY_TIMEOUT_MS })
+function connect(place: NodePlace): Promise<NodeConnection> {
+  return connectTo(place, REPLY_TIMEOUT_MS)
 }
 
 /**
