@@ -3,8 +3,10 @@ import type { ValidArgument } from '../contract/contract.ts'
 import type { ConnectionInfo, SandboxInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { accessIn, OPEN_ACCESS, ownCredentials } from '../sandbox/access/access.ts'
+import { tlsFilesIn } from '../sandbox/access/tls-files.ts'
 import { controlSandbox } from '../sandbox/control.ts'
-import { removeKept } from '../sandbox/data-folder.ts'
+import { listSandboxes, removeKept } from '../sandbox/data-folder.ts'
 import type { SandboxOptions } from '../sandbox/options.ts'
 import { Sandbox } from '../sandbox/sandbox.ts'
 import type { CallTable } from './call-table.ts'
@@ -122,8 +124,11 @@ export class Sandboxes {
   async #connectTo({ name, nodes, sandboxId }: SandboxInfo): Promise<ConnectionInfo | undefined> {
     const seed = nodes.find(({ role }) => role === 'primary') ?? nodes[0]
     if (seed === undefined) return undefined
-    const profile = { name, seeds: [{ host: seed.host, port: seed.port }], environment: 'none', readOnly: false, trustsAnnounced: false, natMap: [] } as const
-    return refusing(this.#connections.open({ profile, secrets: {}, sandboxId }))
+    const path = this.find(sandboxId)?.folder ?? listSandboxes().find((listing) => listing.name === name)?.path
+    const access = path === undefined ? OPEN_ACCESS : accessIn(path)
+    const { username, password } = ownCredentials(access)
+    const profile = { name, username, tls: access.tls ? tlsFilesIn(path!) : undefined, seeds: [{ host: seed.host, port: seed.port }], environment: 'none', readOnly: false, trustsAnnounced: false, natMap: [] } as const
+    return refusing(this.#connections.open({ profile, secrets: { password }, sandboxId }))
   }
 
   /** Updates the page after a change. Handles sandboxes stopped from elsewhere (`slotscope sandbox stop`) too: the connection is closed first. */

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { startSandbox } from '../../src-main/library.ts'
 import { freePortRow } from '../support/free-ports.ts'
 import { startSlotscope } from '../support/program.ts'
 import { WorkbenchLab } from './workbench-lab.ts'
@@ -43,6 +44,13 @@ describe('sandboxes of the page', () => {
     await lab.page.value('sandbox.remove', { sandboxId: (await named('kept'))!.sandboxId })
     expect(await named('kept')).toBeUndefined()
   }, 90_000)
+
+  it('open with the TLS and password that they were given elsewhere', async () => {
+    await (await startSandbox({ name: 'secured', replicas: 0, keep: true, tls: true, password: 'sesame', port: await freePortRow(3) })).stop()
+    const again = await lab.page.value('sandbox.again', { sandboxId: (await named('secured'))!.sandboxId })
+    await run(again.connectionId!, 'set key:test:2 value', 'OK')
+    await lab.page.value('sandbox.stop', { sandboxId: again.sandboxId })
+  })
 
   it('are refused with the field that is in the way', async () => {
     expect(await lab.page.call('sandbox.up', { name: 'first' })).toMatchObject({ ok: false, about: 'name' })
