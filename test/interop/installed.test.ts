@@ -113,6 +113,13 @@ describe.skipIf(process.platform !== 'linux').each(cases)('Slotscope installed f
     await end(child)
   })
 
+  it('speaks TLS on both sides', async () => {
+    const [port] = await freePorts(1)
+    const { child, told } = await start('sandbox', 'up', '--tls', '--replicas', '0', '--port', String(port))
+    expect(run('node', 'node_modules/.bin/slotscope', 'cli', '--tls', '--cacert', (told['tls'] as { caFile: string }).caFile, '-p', String(port), '--bigkeys')).toContain('Sampled 0 keys')
+    await end(child)
+  })
+
   it('serves programs with startSandbox(), also those with require', () => {
     writeFileSync(join(folder, 'program.js'), PROGRAM)
     expect(run('node', 'program.js')).toBe('stopped running running running running running\n')
