@@ -35,6 +35,7 @@ describe.each(LABS.filter(({ kind }) => !isKindMissing(kind, 'fix on broken clus
       if (state.isFrozen === true) await lab.freeze()
       try {
         await state.break(lab)
+        expect((await keyCounts(cluster, slot)).reduce((sum, count) => sum + count), 'keys before the repair').toBeGreaterThanOrEqual(KEYS + lab.extraKeys)
         await repairs(state, fix)
         await expectWhole(lab)
         const again = await fix()
@@ -81,10 +82,8 @@ async function expectWhole(lab: SlotLab): Promise<void> {
   expect(await keyCounts(cluster, slot + 1)).toEqual([0, 0, lab.neighbourKeys])
   if (extraKeys < 0) return
   const owner = cluster.nodes[await ownerOf(cluster, slot)]!
-  // When gossip has rested for long, nodes suspect each other for a moment afterwards, and take the cluster for down.
-  const values = await until('the owner serves its keys', () => owner.call('mget', ...Array.from({ length: KEYS - 1 }, (_, i) => `${TAG}:${i + 1}`)))
-  expect(values).toEqual(Array.from({ length: KEYS - 1 }, (_, i) => `value-${i + 1}`))
-  expect(await owner.call('cluster', 'getkeysinslot', slot, KEYS + extraKeys)).toContain(`${TAG}:0`)
+  for (let i = 1; i < KEYS; i++) expect(await owner.text('get', `${TAG}:${i}`)).toBe(`value-${i}`)
+  expect(await owner.text('exists', `${TAG}:0`)).toBe('1')
 }
 
 /** How many keys of the slot each node has, ascending. */

@@ -10,6 +10,7 @@ export type Role = 'o' | 'a' | 'b'
 const ROLES: readonly Role[] = ['o', 'a', 'b']
 /** CLUSTERMSG_TYPE_PING: a node that drops pings answers none either, so all gossip rests. */
 const DROP_PINGS = 0
+const DROP_PONGS = 1
 const DROP_NOTHING = -1
 const NODE_TIMEOUT_MS = 3000
 
@@ -21,7 +22,7 @@ export class SlotLab {
   extraKeys = 0
   /** Keys of the next slot. */
   neighbourKeys = 0
-  private frozenAtMs = 0
+  private isFrozen = false
   private readonly roles: Record<Role, number>
 
   constructor(cluster: TribCluster, slot: number, owner: number) {
@@ -63,10 +64,15 @@ export class SlotLab {
 
   /** `role` says that the slot is its own, whoever else does. */
   async claim(role: Role, slot = this.slot): Promise<void> {
+    // A built-in node tells of a new slot at once, with a PONG. Whoever heard it would end the dispute, and the loser would delete its keys.
+    await until('no more pings are sent', async () => (await this.linesAboutOthers()).every(([, , , , pingSent]) => pingSent !== '0'))
+    await this.drop(DROP_PONGS)
     // In one step, or a heartbeat between the two gives the slot back.
     for (const command of [['multi'], ['cluster', 'delslots', slot], ['cluster', 'addslots', slot]]) await this.at(role, ...command)
     const [, added] = (await this.at(role, 'exec')) as unknown[]
     if (added instanceof Error) throw added
+    await this.hearEachOther()
+    await this.drop(DROP_PINGS)
   }
 
   /** The owner and `a` both serve the next slot, too, each with a key of its own. */
@@ -105,31 +111,40 @@ export class SlotLab {
 
   /** All gossip rests until `thaw`, and nobody is suspected for it. */
   async freeze(): Promise<void> {
-    this.frozenAtMs = performance.now()
-    for (const role of ROLES) {
-      await this.at(role, 'config', 'set', 'cluster-node-timeout', 300_000)
-      await this.at(role, 'debug', 'drop-cluster-packet-filter', DROP_PINGS)
-    }
+    this.isFrozen = true
+    for (const role of ROLES) await this.at(role, 'config', 'set', 'cluster-node-timeout', 300_000)
+    await this.drop(DROP_PINGS)
   }
 
   /**
-   * Pings that were dropped still wait for their answers, and a link is made anew once one waits for half the node timeout; after a whole
-   * one the node is suspected. So the timeout is chosen between the two, until all have been answered.
+   * Pings that were dropped still wait for their answers. A link is made anew after half a node timeout of silence, and its node is suspected
+   * after a whole one. So the silence must begin anew before the timeout is short again.
    */
   async thaw(): Promise<void> {
-    if (this.frozenAtMs === 0) return
-    for (const role of ROLES) await this.at(role, 'debug', 'drop-cluster-packet-filter', DROP_NOTHING)
-    const timeoutMs = Math.max(1000, Math.round((performance.now() - this.frozenAtMs) * 1.5))
-    for (const role of ROLES) await this.at(role, 'config', 'set', 'cluster-node-timeout', timeoutMs)
-    const soon = Date.now()
-    await until('all pings are answered', async () => {
-      const views = await Promise.all(ROLES.map(async (role) => String(await this.at(role, 'cluster', 'nodes'))))
-      const lines = views.flatMap((view) => view.trim().split('\n').map((line) => line.split(' ')))
-      if (lines.every(([, , , , pingSent]) => pingSent === '0' || Number(pingSent) > soon)) return true
-      // A link that the other side's pings keep alive is not made anew, so its lost ping is never answered; and never held against the node, which is heard.
-      return Date.now() - soon > Math.min(3 * timeoutMs, 5_000) && lines.every(([, , flags]) => !flags!.includes('fail'))
-    }, 20_000)
+    if (!this.isFrozen) return
+    await this.drop(DROP_NOTHING)
+    await this.hearEachOther()
     for (const role of ROLES) await this.at(role, 'config', 'set', 'cluster-node-timeout', NODE_TIMEOUT_MS)
-    this.frozenAtMs = 0
+    this.isFrozen = false
+  }
+
+  private async drop(messageType: number): Promise<void> {
+    for (const role of ROLES) await this.at(role, 'debug', 'drop-cluster-packet-filter', messageType)
+  }
+
+  /** Each node sends the others a message that says nothing of slots. When it has arrived, so has everything that was sent before. */
+  private async hearEachOther(): Promise<void> {
+    const heard = async (): Promise<number> => {
+      const infos = await Promise.all(ROLES.map((role) => this.at(role, 'cluster', 'info')))
+      return infos.reduce((sum: number, info) => sum + Number(/publish_received:(\d+)/.exec(String(info))?.[1] ?? 0), 0)
+    }
+    const wanted = (await heard()) + ROLES.length * (ROLES.length - 1)
+    for (const role of ROLES) await this.at(role, 'publish', 'lab', 'hello')
+    await until('all have heard each other', async () => (await heard()) >= wanted)
+  }
+
+  private async linesAboutOthers(): Promise<string[][]> {
+    const views = await Promise.all(ROLES.map(async (role) => String(await this.at(role, 'cluster', 'nodes'))))
+    return views.flatMap((view) => view.trim().split('\n')).filter((line) => !line.includes('myself')).map((line) => line.split(' '))
   }
 }
