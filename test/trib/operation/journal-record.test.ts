@@ -14,6 +14,11 @@ describe('a journal', () => {
     expect(readJournalText(textOf(HEADER, { record: 'resumed', pid: 8, at: '' }))).toMatchObject({ isRollingBack: false, outcome: undefined, header: { operationId: 'fix-1' } })
   })
 
+  it('tells why it stopped, until it goes on', () => {
+    const failed = { record: 'failed', step: 0, message: 'no' }
+    expect([[failed], [failed, { record: 'resumed', pid: 8, at: '' }]].map((records) => readJournalText(textOf(HEADER, ...records))!.failure)).toEqual(['no', undefined])
+  })
+
   it('keeps all slots that a step named, and of its copies those it named last', () => {
     const state = readJournalText(textOf(HEADER,
       { record: 'slots', step: 2, ranges: [[0, 3]], copiesAt: 'a' },

@@ -32,6 +32,18 @@ describe('the journal of an operation', () => {
     expect(synced).toEqual([{ record: 'begin', step: 0 }, { record: 'end', outcome: 'done', at: findJournal(folder, 'reshard-1').endedAt ?? 'a time' }])
   })
 
+  it('has its name on the disk before the first step', () => {
+    const synced: boolean[] = []
+    const sync = vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => void synced.push(fs.fstatSync(fd).isDirectory()))
+    syncBuiltinESMExports()
+    onTestFinished(() => {
+      sync.mockRestore()
+      syncBuiltinESMExports()
+    })
+    Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS).close()
+    expect(synced).toEqual([true])
+  })
+
   it('tells how far it came', () => {
     const journal = Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS)
     journal.append({ record: 'begin', step: 0 })

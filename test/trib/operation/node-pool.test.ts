@@ -56,6 +56,11 @@ describe('the nodes of an operation', () => {
     expect((await pool.get(A)).isOpen).toBe(true)
   })
 
+  it('beside one of them are all that can be reached, replicas too', async () => {
+    cluster.node('b').isDown = true
+    expect((await pool.othersThan(await pool.get(A))).map(({ name }) => name)).toEqual(['127.0.0.1:7003'])
+  })
+
   it('are no strangers', async () => {
     await expect(pool.get('stranger')).rejects.toMatchObject({ code: 'UNKNOWN_NODE', lines: ['[ERR] No such node ID stranger'] })
   })

@@ -5,10 +5,13 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TribEvent } from '../../../src-main/trib/event.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../src-main/trib/mover/move-settings.ts'
 import type { StepContext } from '../../../src-main/trib/operation/operation-context.ts'
+import { linesOf } from '../../../src-main/trib/transcript/lines.ts'
 import { readOperationLog } from '../../../src-main/trib/operation/operation-log.ts'
 import { resumeOperation, rollBackOperation, runOperation, runUnjournalled, type RunRequest } from '../../../src-main/trib/operation/run-operation.ts'
 import type { OperationPlan } from '../../../src-main/trib/plan/operation-plan.ts'
 import type { TribRefusal } from '../../../src-main/trib/refusal.ts'
+import { Journal } from '../../../src-main/trib/operation/journal.ts'
+import { importLive } from '../../../src-main/trib/steps/import-live.ts'
 import { closeSlot } from '../../../src-main/trib/steps/slot-ownership.ts'
 import { idOf, PaperCluster } from './paper-cluster.ts'
 import { passTimeUntil, stopTime } from './still-time.ts'
@@ -85,6 +88,39 @@ describe('an operation', () => {
     expect(begunAt - startedAt).toBeGreaterThanOrEqual(500)
   })
 
+  it('names connections that it makes later, too', async () => {
+    cluster.node('c').primaryId = idOf('a')
+    let names: string[] = []
+    vi.spyOn(closeSlot, 'perform').mockImplementation(async (_, { nodes }) => {
+      await nodes.get(idOf('c'))
+      names = [...cluster.node('c').clients].map(({ name }) => name)
+    })
+    await runOperation({ ...plan, nodes: cluster.planned() }, request())
+    expect(names).toEqual([expect.stringMatching(/^slotscope-trib:fix-/)])
+  })
+
+  it('keeps the pace of its settings, unless it is given a throttle', async () => {
+    stopTime()
+    const waitedMs: number[] = []
+    vi.spyOn(closeSlot, 'perform').mockImplementation(async ({ slot }, { meter }) => {
+      const startedAt = performance.now()
+      for (let batch = 0; batch < 3; batch++) await meter.admit(10)
+      if (slot === 1) waitedMs.push(performance.now() - startedAt)
+    })
+    for (const throttle of [undefined, { keysPerSecond: undefined }]) await passTimeUntil(runOperation(plan, request({ settings: { ...DEFAULT_MOVE_SETTINGS, keysPerSecond: 10 }, throttle })))
+    expect(waitedMs.map((ms) => ms >= 1000)).toEqual([true, false])
+  })
+
+  it('that is done is taken back only if it was a live import, and only once', async () => {
+    const undo = vi.spyOn(importLive, 'undo').mockResolvedValue()
+    const journal = Journal.create(journalFolder, 'import-1', { ...plan, kind: 'import', steps: [{ do: 'import-live', source: { address: { host: 'a', port: 1 }, isSentinel: false, db: 0, name: undefined }, replace: false, recordPath: '' }] }, DEFAULT_MOVE_SETTINGS)
+    for (const record of [{ record: 'begin', step: 0 }, { record: 'done', step: 0 }, { record: 'end', outcome: 'done' }] as const) journal.append(record)
+    journal.close()
+    await rollBackOperation('import-1', request())
+    await expect(rollBackOperation('import-1', request())).rejects.toThrow('it was rolled back')
+    expect(undo).toHaveBeenCalledOnce()
+  })
+
   it('needs only the nodes that its steps need', async () => {
     cluster.node('c').isDown = true
     await runOperation(plan, request())
@@ -132,6 +168,7 @@ describe('an operation that failed half way', () => {
     await rollBackOperation(operationId, request())
     expect(setSlots()).toEqual(['1 STABLE', '2 STABLE', '2 MIGRATING', '1 MIGRATING'])
     expect(journalOf(operationId).map(({ record }) => record).slice(5)).toEqual(['rolling-back', 'undone', 'undone', 'end'])
+    for (const undone of events.filter(({ kind }) => kind === 'step-undone')) expect(readOperationLog(journalFolder, operationId).join()).toContain(linesOf(undone)[0])
     for (const again of [resumeOperation, rollBackOperation]) await expect(again(operationId, request())).rejects.toMatchObject({ code: 'NO_JOURNAL', lines: [`[ERR] Operation ${operationId} has ended: it was rolled back.`] })
   })
 
