@@ -13,10 +13,20 @@ import { toolNodes } from './tool-nodes.ts'
 export async function pipe(run: ToolRun): Promise<number> {
   const { layout } = await toolNodes(run)
   const tally = new PipeTally(run)
-  const input = withoutMark(run.input())
+  const input = withLineEnds(withoutMark(run.input()))
   if (layout === undefined) await pipeToServer(run, input, tally)
   else await (await ClusterPipe.open(run, tally)).send(input)
   return tally.finish()
+}
+
+/** To a server, lines that end in CR alone are one long command. If it began with DEL, it would delete every key that the others name. */
+async function* withLineEnds(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let hasLineFeed = false
+  for await (const chunk of input) {
+    hasLineFeed ||= chunk.includes('\n')
+    if (!hasLineFeed && chunk.subarray(0, -1).includes('\r')) throw new ToolFailure('The lines of the input end in CR alone. Save it with LF or CRLF.')
+    yield chunk
+  }
 }
 
 /** One server gets the bytes unread. An ECHO after them tells when it has answered everything. */

@@ -72,6 +72,12 @@ describe('--pipe into a cluster', () => {
     expect(await tool(nodes, '--pipe', { chunks: ['set a 1\n', 'set a 2\n'], signal: stop.signal })).toEqual({ code: 1, out: 'errors: 1, replies: 1\n', problems: 'Stopped.\nNothing after command 1 was sent.\n' })
   })
 
+  it('refuses lines that end in CR alone', async () => {
+    const nodes = twoPrimaries()
+    expect([(await pipe(nodes, 'set a 1\rset b 2\r')).problems, workOf(nodes)]).toEqual([expect.stringMatching(/^The lines of the input end in CR alone/), []])
+    expect((await pipe(nodes, 'set a 1\r', '\n', 'set a "\r"')).code).toBe(0)
+  })
+
   it('needs the command table', async () => {
     expect((await pipe(twoPrimaries(([name]) => (name === 'COMMAND' ? { error: 'NOPERM' } : undefined)), 'set a 1\n')).problems).toMatch(/^--pipe finds the keys of commands with COMMAND/)
   })
