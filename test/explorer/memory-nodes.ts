@@ -30,6 +30,7 @@ export class MemoryNodes implements Tunnel {
   isClosed = false
   private readonly answer: Answer
   private readonly streams = new Map<Duplex, number>()
+  private readonly lastCommands = new Map<Duplex, string>()
 
   constructor(answer: Answer) {
     this.answer = answer
@@ -50,6 +51,7 @@ export class MemoryNodes implements Tunnel {
         for (let next = commandIn(pending); next !== undefined; next = commandIn(pending)) {
           pending = pending.slice(next.length)
           this.heard.push(`${address.port} ${next.command.join(' ')}`)
+          this.lastCommands.set(stream, next.command.join(' '))
           const said = this.answer(next.command, address.port)
           if (said !== undefined && !stream.destroyed) stream.push(Buffer.from(wireOf(said), 'latin1'))
         }
@@ -75,9 +77,9 @@ export class MemoryNodes implements Tunnel {
     return [...this.streams.keys()].filter(({ destroyed }) => !destroyed).length
   }
 
-  /** Sends what nobody asked for over all connections to a node. */
-  tell(port: number, said: Said): void {
-    for (const [stream, at] of this.streams) if (at === port) stream.push(Buffer.from(wireOf(said), 'latin1'))
+  /** Sends what nobody asked for over all connections to a node, or over those whose last command fits. */
+  tell(port: number, said: Said, lastCommand = /^/): void {
+    for (const [stream, at] of this.streams) if (at === port && lastCommand.test(this.lastCommands.get(stream) ?? '')) stream.push(Buffer.from(wireOf(said), 'latin1'))
   }
 
   /** Ends all connections to a node, as its death does, and waits until that is known here. */

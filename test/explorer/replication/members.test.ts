@@ -3,7 +3,7 @@ import type { NodeAddress } from '../../../src-main/explorer/hop-trace.ts'
 import { Members } from '../../../src-main/explorer/replication/members.ts'
 import { idOfAddress } from '../../../src-main/explorer/replication/plain-line.ts'
 import { PlainShards } from '../../../src-main/explorer/replication/plain-shards.ts'
-import { reportOfRole, type ServerReport } from '../../../src-main/explorer/replication/server-report.ts'
+import { reportOfInfo, reportOfRole, type ServerReport } from '../../../src-main/explorer/replication/server-report.ts'
 import { walkServers } from '../../../src-main/explorer/replication/server-walk.ts'
 import type { SentinelGroup } from '../../../src-main/explorer/sentinel/sentinel-data.ts'
 import type { WatchedServer } from '../../../src-main/explorer/sentinel/sentinel-report.ts'
@@ -125,5 +125,34 @@ describe('the shard that sentinels watch', () => {
   it('is no trap for replicas that copy each other', async () => {
     const lines = await look(new Members(), servers({ 1: 2, 2: 1 }))
     expect(new PlainShards().shardsOf(lines, NONE, [], new ShardLetters())).toEqual([])
+  })
+})
+
+describe('what a server says of its neighbours', () => {
+  const ALONE = { runId: '', isSentinel: false, isLinkUp: true, replicas: [] }
+  const ROW = 'ip=10.0.0.1,port=2,state=online'
+
+  it.each<[Record<string, string>, object]>([
+    [{ role: 'master', master_host: '10.0.0.1', master_port: '1' }, {}],
+    [{ role: 'slave', run_id: 'x', master_host: '10.0.0.1', master_port: '1', master_link_status: 'down' }, { runId: 'x', primary: at(1), isLinkUp: false }],
+    [{ slave10: ROW, old_slave1: ROW, slave1_old: ROW }, { replicas: [{ address: at(2), isOnline: true }] }],
+  ])('is read from INFO: %j', (fields, report) => expect(reportOfInfo(new Map(Object.entries(fields)))).toEqual({ ...ALONE, ...report }))
+
+  it.each([[['master', '5', 1]], [['odd', 5, [['10.0.0.1', '2']]]], [['master', 5, [[7, '2'], '12']]]])('is nothing if ROLE has another form: %j', (role) => expect(reportOfRole(role)).toEqual(ALONE))
+
+  it('is followed to 256 servers at most', async () => {
+    expect((await walkServers([at(1)], async ({ port }) => ({ ...ALONE, primary: at(port + 1) }))).size).toBe(256)
+  })
+
+  it('becomes lines as a cluster has them', async () => {
+    const same = { busPort: 0, hostname: '', configEpoch: '0', linkState: 'connected', slotRanges: [], migrating: [] }
+    expect(await look(new Members(), servers({ 1: undefined, 2: 1 }))).toMatchObject([{ ...same, flags: new Set(['myself', 'master']) }, { ...same, flags: new Set(['slave']) }])
+  })
+
+  it('is remembered for ten minutes after its last answer', async () => {
+    const members = new Members()
+    await look(members, servers({ 1: undefined }), { nowMs: MINUTE_MS })
+    expect(told(await look(members, servers({}), { nowMs: 11 * MINUTE_MS }))).toEqual(['1 - disconnected'])
+    for (const laterMs of [1, 2]) expect(await look(members, servers({}), { nowMs: 11 * MINUTE_MS + laterMs })).toEqual([])
   })
 })

@@ -70,3 +70,40 @@ describe('what is told of replication', () => {
     expect(changes({ p: after, r: there }, { p: {}, r: there })).toEqual([])
   })
 })
+
+describe('a replica that is back', () => {
+  const [away, there]: [Seen, Seen] = [{ link: 'connect', offset: 500 }, { link: 'connected' }]
+  const from = (firstOffset: number): Seen => ({ backlog: { sizeBytes: 1000, heldBytes: 1001 - firstOffset, firstOffset } })
+  const nameOf = (nodeId: string) => ({ nodeId, address: nodeId, shard: undefined })
+
+  it('is told with its primary and with what it missed', () => {
+    expect(replicationChanges(topologyOf({ p: {}, r: away }), topologyOf({ p: {}, r: there }), nameOf)).toEqual([
+      { kind: 'linked', node: nameOf('r'), primary: nameOf('p') },
+      { kind: 'resynced', how: 'partial', why: 'backlog', missedBytes: 500, replica: nameOf('r'), primary: nameOf('p') },
+    ])
+  })
+
+  it.each<[string, Seen, Seen, string]>([
+    ['the backlog has moved on since', from(701), {}, 'r partial backlog'],
+    ['its own backlog still has its last byte', {}, from(500), 'r partial backlog'],
+    ['it was copied anew for no reason that can be seen', {}, from(501), 'r full'],
+    ['it has no backlog and the same history', {}, { backlog: undefined }, 'r partial backlog'],
+    ['it has no backlog and another history', { historyId: 'b' }, { backlog: undefined, historyId: 'b' }, 'r full history'],
+  ])('is told as it was when %s', (_, p, r, told) => expect(changes({ p: {}, r: away }, { p, r: { ...there, ...r } })).toEqual(['r linked', told]))
+
+  it('may be new, or have a primary that is new or unknown', () => {
+    expect(changes({ p: {} }, { p: { resyncs: { full: 1, partial: 0 } }, r: there })).toEqual([])
+    expect(changes({ r: away }, { p: {}, r: there })).toEqual(['r linked', 'r partial backlog'])
+    expect(changes({ r: away }, { r: there })).toEqual(['r linked'])
+  })
+
+  it('is told once when it comes from another primary', () => {
+    expect(changes({ p: {}, r: { ...there, from: 'q' } }, { p: { resyncs: { full: 0, partial: 1 } }, r: there })).toEqual(['r partial backlog'])
+  })
+
+  it('is not told of while servers say nothing of their replication', () => {
+    const full = topologyOf({ p: {}, r: there })
+    const mute = { ...full, nodes: full.nodes.map((node) => ({ ...node, replication: undefined })) }
+    expect([replicationChanges(full, mute, nameOf), replicationChanges(mute, full, nameOf)]).toEqual([[], []])
+  })
+})

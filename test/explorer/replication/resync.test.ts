@@ -66,3 +66,27 @@ describe('the replication section of INFO', () => {
     })
   })
 })
+
+describe('each field of that section', () => {
+  const FIELDS = {
+    role: 'master', master_replid: NEW, master_replid2: OLD, second_repl_offset: '501', master_repl_offset: '1000', slave_repl_offset: '990', sync_full: '2', sync_partial_ok: '3',
+    repl_backlog_active: '1', repl_backlog_size: '800', repl_backlog_histlen: '600', repl_backlog_first_byte_offset: '401',
+    master_last_io_seconds_ago: '4', master_link_down_since_seconds: '9', master_sync_total_bytes: '10', master_sync_read_bytes: '11', slave_read_only: '0',
+  }
+  const FACTS = { ...primary, backlog: { sizeBytes: 800, heldBytes: 600, firstOffset: 401 }, resyncs: { full: 2, partial: 3 } }
+
+  it.each<[Record<string, string>, object]>([
+    [{}, {}],
+    [{ master_replid2: '0'.repeat(40) }, { earlier: undefined }],
+    [{ second_repl_offset: '-1' }, { earlier: undefined }],
+    [{ repl_backlog_active: '0' }, { backlog: undefined }],
+    [{ repl_backlog_size: '1mb' }, { backlog: undefined }],
+    [{ repl_backlog_histlen: '' }, { backlog: undefined }],
+    [{ repl_backlog_first_byte_offset: '' }, { backlog: undefined }],
+    [{ role: 'slave', master_link_status: 'up' }, { offset: 990, link: { state: 'connected', silentSeconds: 4, isReadOnly: false } }],
+    [{ role: 'slave', master_link_status: 'down' }, { offset: 990, link: { state: 'connect', downSeconds: 9, isReadOnly: false } }],
+    [{ role: 'slave', master_sync_in_progress: '1' }, { offset: 990, link: { state: 'sync', downSeconds: 9, copied: 1, isReadOnly: false } }],
+  ])('changes only what it is about: %j', (fields, facts) => {
+    expect(replicationFactsIn(new Map(Object.entries({ ...FIELDS, ...fields })))).toEqual({ ...FACTS, ...facts })
+  })
+})

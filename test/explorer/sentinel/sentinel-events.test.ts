@@ -33,6 +33,12 @@ describe('an event of a sentinel', () => {
       { group: 'mymaster', about: { role: 'primary', address: '127.0.0.1:7000' }, successor: '127.0.0.1:7001' },
     ],
     ['+tilt', '#tilt mode entered', { detail: '#tilt mode entered' }],
+    ['+new-epoch', '-17', {}],
+    ['+new-epoch', '17th', {}],
+    ['+sdown', 'master mymaster 127.0.0.1', { detail: 'master mymaster 127.0.0.1' }],
+    ['+sdown', 'slave name 127.0.0.1 7001', { about: { role: 'replica', address: '127.0.0.1:7001' } }],
+    ['-script-error', '/bin/notify 0 2 times', { detail: '/bin/notify 0 2 times' }],
+    ['+switch-master', 'mymaster', { group: 'mymaster', about: { role: 'primary', address: ':' }, successor: ':' }],
     ['news', '', {}],
   ])('is understood: %s %s', (channel, message, parts) => {
     expect(parseSentinelEvent(channel, message, addressOf)).toEqual({ ...NOTHING, name: channel, ...parts })
@@ -42,6 +48,7 @@ describe('an event of a sentinel', () => {
     const event = parseSentinelEvent('+sdown', `master \u202eevil 127.0.0.1 7000 ${'x'.repeat(9999)}`, addressOf)
     expect(event.group).toBe(String.raw`\u{202e}evil`)
     expect(event.detail.length).toBeLessThan(512)
+    expect(parseSentinelEvent('x'.repeat(9999), '', addressOf).name).toHaveLength(512)
   })
 })
 
@@ -53,7 +60,7 @@ describe('the hello of a sentinel', () => {
     })
   })
 
-  it.each(['', 'hello', '127.0.0.1,0,id,0,mymaster,127.0.0.1,7000,0', ',26379,id,0,mymaster,127.0.0.1,7000,0'])('is nothing else: %j', (text) => {
+  it.each(['', 'hello', '127.0.0.1,26379', '127.0.0.1,0,id,0,mymaster,127.0.0.1,7000,0', ',26379,id,0,mymaster,127.0.0.1,7000,0'])('is nothing else: %j', (text) => {
     expect(senderOfHello(text)).toBeUndefined()
   })
 })
