@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { CopyRecord, removeCopyRecord } from '../../../../src-main/trib/import/live/copy-record.ts'
@@ -70,4 +70,19 @@ describe('what a live import has changed at its source', () => {
     const opened = await recorded((record) => record.opened())
     expect([opened.oldSettings, opened.isSwitched]).toEqual([[], false])
   })
+})
+
+it('the file is written anew with what is true, a thousand keys to a line', async () => {
+  const later = await recorded((record) => {
+    const keys = Array.from({ length: 1002 }, (_, i) => `key ${i}`)
+    record.sent(keys)
+    record.copied(keys.map((key) => ({ key, seal: 'x', expires: false })))
+    record.gone(['key 0'])
+    record.gone([])
+    expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(3)
+    record.switched()
+  })
+  const lines = readFileSync(path, 'utf8').trim().split('\n').map((line) => JSON.parse(line) as string[])
+  expect(lines.map(([word, ...parts]) => [word, parts.length / 2])).toEqual([['switched', 0], ['copied', 1000], ['copied', 1]])
+  expect([...(await recorded(() => undefined)).keys()]).toEqual([...later.keys()])
 })

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { RespValue } from '../../../../src-main/engine/resp/reply-value.ts'
 import { lastingKeysIn, whatIsMissing } from '../../../../src-main/trib/import/live/key-counts.ts'
 import { clusterWarnings, switchedLines, takenLines } from '../../../../src-main/trib/import/live/live-words.ts'
+import { mayBeStream } from '../../../../src-main/trib/import/live/read-copies.ts'
 import { chooseName, watchedNames } from '../../../../src-main/trib/import/live/sentinel-words.ts'
 import { silentCallsIn } from '../../../../src-main/trib/import/live/silent-changes.ts'
 
@@ -30,7 +31,7 @@ describe('the primary that sentinels watch', () => {
 
 describe('the numbers of keys', () => {
   it('leave out those that expire', () => {
-    const keyspace = new Map([['db0', 'keys=10,expires=3,avg_ttl=5'], ['db2', 'keys=x']])
+    const keyspace = new Map([['db0', 'keys=20,expires=13,avg_ttl=5'], ['db2', 'keys=x']])
     expect([0, 1, 2].map((db) => lastingKeysIn(keyspace, db))).toEqual([7, 0, 0])
   })
 
@@ -46,7 +47,7 @@ describe('commands of which servers tell nothing', () => {
   const stats = (...lines: readonly string[]): Map<string, string> => new Map(lines.map((name) => [`cmdstat_${name}`, 'calls=2,usec=3']))
 
   it('are counted, with their subcommands, and no others', () => {
-    expect(silentCallsIn(stats('xack', 'xgroup|create', 'xadd', 'get'))).toEqual({ streams: 'cmdstat_xack 2,cmdstat_xgroup|create 2', swaps: '0' })
+    expect(silentCallsIn(stats('xgroup|create', 'xack', 'xadd', 'get'))).toEqual({ streams: 'cmdstat_xack 2,cmdstat_xgroup|create 2', swaps: '0' })
     expect(silentCallsIn(stats('swapdb'))).toEqual({ streams: '', swaps: '2' })
   })
 
@@ -64,6 +65,7 @@ describe('what users read', () => {
   it('names ten keys that are in the way', () => {
     const lines = (count: number): string => takenLines(new Set(Array.from({ length: count }, (_, i) => `k${i}`)))[0]!
     expect(lines(1)).toMatch(/^The cluster has 1 key that .*: k0$/)
+    expect(lines(10)).toMatch(/k9$/)
     expect(lines(12)).toMatch(/^The cluster has 12 keys that .*: k0, .*k9 and 2 more$/)
   })
 
@@ -74,4 +76,8 @@ describe('what users read', () => {
     expect(text(30, true)).toMatch(/a:1, b:2\n[^]*trib rollback import-1\n/)
     expect(text(undefined, false)).toMatch(/2 keys\.\ns:1 still takes writes/)
   })
+})
+
+it('a payload may be a stream if it has one of their three types, or one that is too new to know', () => {
+  expect(Array.from({ length: 28 }, (_, type) => type).filter((type) => mayBeStream(String.fromCharCode(type)))).toEqual([15, 19, 21, 26, 27])
 })

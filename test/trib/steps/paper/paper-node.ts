@@ -57,6 +57,7 @@ export class PaperNode {
   private readonly databases = new Map<number, Map<string, string>>()
   private readonly said: Said[] = []
   private readonly streams: PaperStream[] = []
+  private tracker: PaperStream | undefined
 
   constructor(cluster: PaperCluster, nodeId: string, host: string, port: number) {
     this.cluster = cluster
@@ -97,9 +98,22 @@ export class PaperNode {
 
   connect(): PaperStream {
     const session: Session = { database: 0, isAsking: false, queued: undefined, scanned: [] }
-    const stream = new PaperStream((command) => (this.isDown ? undefined : this.reply(command, session)))
+    const stream: PaperStream = new PaperStream((command) => {
+      if (command[1] === 'TRACKING') this.tracker = stream
+      return this.isDown ? undefined : this.reply(command, session)
+    })
     this.streams.push(stream)
     return stream
+  }
+
+  /** Sends a message to the connection that tracks changes. */
+  tell(...message: readonly Reply[]): void {
+    this.tracker?.tell(message)
+  }
+
+  /** Ends all its connections, and takes new ones. */
+  hangUp(): void {
+    for (const stream of this.streams) stream.destroy()
   }
 
   get openConnections(): number {

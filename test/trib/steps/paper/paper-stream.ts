@@ -43,6 +43,11 @@ export class PaperStream extends Duplex {
     if (replies !== '') this.push(replies, 'latin1')
   }
 
+  /** A push of RESP3. */
+  tell(message: readonly Reply[]): void {
+    this.push(`>${encode(message).slice(1)}`, 'latin1')
+  }
+
   setNoDelay(): void {}
   setKeepAlive(): void {}
   setTimeout(): void {}
