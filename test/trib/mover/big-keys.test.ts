@@ -19,6 +19,7 @@ describe('the size from which on a key is too big to be moved unasked', () => {
     ['follows the node timeout', ['cluster-node-timeout', '4000'], memory(50_000_001), 50_000_000, true],
     ['need not be looked for in a node that holds less', ['cluster-node-timeout', '4000'], memory(50_000_000), 50_000_000, false],
     ['goes by all memory where a server does not tell data apart', ['cluster-node-timeout', '4000'], 'used_memory:50000001\r\n', 50_000_000, true],
+    ['need not be looked for where all memory is less', ['cluster-node-timeout', '4000'], 'used_memory:5\r\n', 50_000_000, false],
     ['is looked for where a server tells nothing of its memory', ['cluster-node-timeout', '4000'], failed('NOPERM'), 50_000_000, true],
     ['is that of the usual timeout where a server does not tell', failed('NOPERM'), memory(1), 187_500_000, false],
   ])('%s', async (_, timeout, info, limitBytes, isNeeded) => expect(await watch(timeout, info)).toMatchObject({ limitBytes, isNeeded }))
@@ -49,4 +50,13 @@ describe('big keys', () => {
       'Key "a \\"key\\"" (slot 7, at node:1) takes 1200 MB: moving it will stop both nodes for about 24.0 s, longer than a quarter of the node timeout.',
     )
   })
+})
+
+it('sizes are asked for 500 keys at a time, so that clients get their turn', async () => {
+  const cluster = ModelCluster.start([1])
+  const node = await cluster.node(cluster.source)
+  const [bigKeys, writes] = [await BigKeyWatch.of(node), [] as unknown[]]
+  node.tellSent((_, commands) => writes.push(commands))
+  await bigKeys.sizes(node, Array.from({ length: 1000 }, (_, i) => String(i)))
+  expect(writes).toMatchObject([{ length: 500 }, { length: 500 }])
 })

@@ -54,7 +54,7 @@ describe('copies that a killed process left', () => {
     expect(notes()).toEqual([])
     expect(cluster.touched).toEqual([{ slots: [], copies: undefined }])
     // The keys are compared once, and nothing is asked for the sake of MIGRATE.
-    expect(source.heard.filter((command) => /^(DEBUG|CONFIG)/.test(command))).toHaveLength(1)
+    expect(source.heard.filter((command) => /^(DEBUG|CONFIG|INFO)/.test(command))).toHaveLength(1)
   })
 
   it('are no keys of slots that the target does not import', async () => {
@@ -236,4 +236,12 @@ describe('after a failover', () => {
     expect(source.importing.size).toBe(0)
     expect(cluster.touched).toEqual([{ slots: [], copies: undefined }])
   })
+})
+
+it('a replica that took over and imports a slot already is not told to again', async () => {
+  target.primaryId = third.nodeId
+  third.importing.set(SLOT, source.nodeId)
+  for (const server of [source, third]) writeTexts(server, TAG, 3)
+  await clear()
+  expect([third.db.size, third.heard.filter((command) => command.includes('SETSLOT'))]).toEqual([0, []])
 })

@@ -103,3 +103,13 @@ describe('a migration', () => {
     await expect(run(server)).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] The migration m from source to target is no longer known to the server. Was it restarted?'] })
   })
 })
+
+describe('at the very end of its time, the 50 ms between two looks included,', () => {
+  it('a migration that says the same for an hour goes on', async () => {
+    expect((await run(serverSaying([running('a'), running('a'), DONE], 60 * MINUTE_MS - 50))).report.outcome).toBe('success')
+  })
+
+  it('a busy source is no excuse any more', async () => {
+    expect((await run(serverSaying([running('a'), failing(3, BUSY), DONE], 10 * MINUTE_MS - 50))).report.outcome).toBe('failed')
+  })
+})

@@ -71,6 +71,21 @@ describe('a node that imports slots', () => {
 
   it('goes on when their owner is what it was', () => expectUnchanged(({ source }) => (source.role = 'master')))
   it('goes on when their owner is lost, which is for fix to settle', () => expectUnchanged((cluster) => cluster.takeDown(7000)))
-  it('is no source of its own', () => expectUnchanged(({ source, target }) => (source.primaryId = target.nodeId)))
+  it('is no source of its own', () => expectUnchanged(({ source, target }) => {
+    source.primaryId = target.nodeId
+    target.slots.owners.set(1, target.nodeId)
+  }))
+  it('does not follow a node that it has forgotten', () => expectUnchanged(({ target, third }) => target.when(/CLUSTER NODES/, () => target.lineOf(target) + target.lineOf(third))))
+  it('does not wait to hear of a replica that has none of the slots', () => expectUnchanged(({ source, target, third }) => {
+    third.slots.owners.clear()
+    target.when(/CLUSTER NODES/, () => target.lineOf(target) + target.lineOf(source), Infinity)
+  }))
   it('waits for nobody who has left the cluster', () => expectUnchanged(({ target }) => target.slots.importing.forEach((_, slot) => target.slots.importing.set(slot, 'f'.repeat(40)))))
+})
+
+it('a slot that is imported from somebody else does not follow with the others', async () => {
+  const { cluster, follow } = start()
+  cluster.target.slots.importing.set(2, 'f'.repeat(40))
+  await follow()
+  expect(importing(cluster)).toEqual({ 1: cluster.third.nodeId, 2: 'f'.repeat(40), 3: cluster.third.nodeId })
 })

@@ -24,7 +24,7 @@ describe('a source that is told of the new owner', () => {
     await tell()
     expect(SLOTS.map((slot) => cluster.source.slots.owners.get(slot))).toEqual(SLOTS.map(() => cluster.target.nodeId))
     expect(cluster.source.slots.migrating.size).toBe(0)
-    expect(performance.now()).toBe(0)
+    expect([performance.now(), cluster.source.heardOf(/NODES/)]).toEqual([0, []])
   })
 
   it('may refuse, if it has heard by itself; what it has left open is closed', async () => {
@@ -66,6 +66,8 @@ describe('a source that is told of the new owner', () => {
     await expect(tell()).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ["[ERR] Node 127.0.0.1:7000 refused the change of slot 3: ERR Can't assign hashslot 3 to a different node"] })
     expect(performance.now()).toBe(15_000)
     expect(cluster.source.slots.owns(3)).toBe(true)
+    // Its keys are at the target, so clients must still be sent there.
+    expect([...cluster.source.slots.migrating.keys()]).toEqual([3])
   })
 })
 

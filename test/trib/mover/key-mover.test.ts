@@ -111,7 +111,8 @@ describe('keys that the target has already', () => {
     const [same] = keysOf(1, 1)
     cluster.target.keys().set(same!, same!)
     await move(keysOf(1, 3))
-    expect(cluster.said).toEqual(['*** Target key exists', '*** Checking key values on both nodes...', '*** Replacing target keys...'])
+    expect(cluster.events).toEqual(['*** Target key exists', '*** Checking key values on both nodes...', '*** Replacing target keys...'].map((text) => ({ kind: 'note', text })))
+    expect(cluster.target.heardOf(/^EXISTS/)).toEqual([])
     expect([cluster.source.keys().size, cluster.target.keys().size]).toEqual([0, 3])
   })
 
@@ -144,4 +145,17 @@ describe('keys that the target has already', () => {
     cluster.source.when(/REPLACE/, () => failed('ERR no'))
     await expect(move(keysOf(1, 1))).rejects.toThrow('Moving keys from 127.0.0.1:7000 to 127.0.0.1:7001 failed: ERR no')
   })
+})
+
+it('a batch that is sent again overwrites nothing', async () => {
+  const { cluster, move } = await start()
+  cluster.target.keys().set(keysOf(1, 1)[0]!, 'another')
+  cluster.source.when(/MIGRATE/, () => failed('IOERR timeout'))
+  await expect(move(keysOf(1, 1))).rejects.toMatchObject({ code: 'BUSY_KEYS' })
+})
+
+it('no keys need no command', async () => {
+  const { cluster, move } = await start()
+  await move([])
+  expect(cluster.source.heard).toEqual([])
 })

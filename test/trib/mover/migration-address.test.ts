@@ -47,6 +47,8 @@ describe('the host by which a source sends keys', () => {
     ['is the one that all are told', { 'cluster-announce-client-ipv4': '', 'cluster-announce-client-ipv6': '', 'cluster-announce-ip': '10.0.0.5' }, '127.0.0.1'],
     ['is the one announced to nodes, where clients are told another', { ...OTHER, 'cluster-announce-ip': '10.0.0.5', bind: '10.0.0.6' }, '10.0.0.5'],
     ['is the first that the target listens on, where none is announced', { ...OTHER, 'cluster-announce-ip': '', bind: '10.0.0.6 127.0.0.1' }, '10.0.0.6'],
+    ['is the listed one where a server has no other for clients', { bind: '10.0.0.6' }, '127.0.0.1'],
+    ['is the listed one where the target does not say where it listens', OTHER, '127.0.0.1'],
     ['is not a star', { ...OTHER, bind: '* -::*' }, '127.0.0.1'],
     ['may be an IPv6 address', { 'cluster-announce-client-ipv6': '2001:db8::5', bind: 'fd00::6' }, 'fd00::6'],
   ])('%s', async (_, target, host) => expect(await find(target)).toEqual({ ...LISTED, host }))

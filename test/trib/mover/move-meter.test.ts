@@ -138,3 +138,38 @@ it('a throttle holds nobody back who has been stopped', async () => {
   await meter.admit(10, AbortSignal.abort())
   expect(performance.now()).toBe(5000)
 })
+
+it('speed counts from the first work on, and from its first millisecond', () => {
+  const { meter } = start()
+  meter.expect(1, 100)
+  vi.advanceTimersByTime(1)
+  meter.expect(1, 100)
+  meter.keysMoved(3)
+  expect(meter.progress().keysPerSecond).toBe(3000)
+})
+
+it('a meter that begins again has counted nothing, and has the same throttle', async () => {
+  const { meter } = start(10)
+  meter.keysMoved(3)
+  const next = meter.again()
+  for (const keys of [10, 1]) await next.admit(keys)
+  expect([next.progress().keysDone, performance.now()]).toEqual([0, 6000])
+})
+
+it('a throttle that is lifted lets waiting keys go at its next look, four times a second', async () => {
+  useStillTime({ stopsTimeouts: true })
+  const throttle = { keysPerSecond: 10 as number | undefined }
+  const meter = new MoveMeter(() => undefined, throttle)
+  await meter.admit(1000)
+  setTimeout(() => (throttle.keysPerSecond = undefined), 300)
+  await meter.admit(1)
+  expect(performance.now()).toBe(500)
+})
+
+it('a throttle under which a move began does not make its speed count anew', () => {
+  const { meter } = start(100)
+  meter.expect(1, 100)
+  vi.advanceTimersByTime(1000)
+  meter.keysMoved(50)
+  expect(meter.progress()).toMatchObject({ keysPerSecond: 50, leftMs: 1000 })
+})

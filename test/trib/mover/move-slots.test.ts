@@ -78,6 +78,7 @@ describe('slots that are to go as a whole', () => {
     const keys = cluster.fill(SLOTS)
     await cluster.move(SLOTS)
     expect(cluster.target.keys()).toEqual(keys)
+    expect(cluster.events[0]!.kind).toBe('warning')
     expect(cluster.said).toEqual(['Moving slots from 127.0.0.1:7000 to 127.0.0.1:7001 key by key, because they cannot be moved as a whole: ERR no primaryauth'])
   })
 
@@ -95,4 +96,11 @@ it('a move of no slots asks nobody', async () => {
   const cluster = ModelCluster.start(SLOTS)
   await cluster.move([])
   expect([cluster.source.heard, cluster.target.heard]).toEqual([[], []])
+})
+
+it.each([['once where there are none', SLOTS, 1], ['not at all where the last slot has gone already', [], 0]])('stray keys are counted %s', async (_, owned, looks) => {
+  const cluster = ModelCluster.start(owned)
+  if (owned.length === 0) for (const slot of SLOTS) cluster.target.slots.owners.set(slot, cluster.target.nodeId)
+  await cluster.move(SLOTS)
+  expect(cluster.source.heardOf(/INFO keyspace/)).toHaveLength(looks)
 })

@@ -9,10 +9,11 @@ describe('a source that logs in at the target by MIGRATE', () => {
     ['4.0.6', { password: 'secret' }, 'a password since Redis 4.0.7'],
     ['5.0.14', { username: 'ops', password: 'secret' }, 'a user name since Redis 6.0'],
   ])('of version %s is refused before a slot is opened, with %o', async (version, credentials, why) => {
-    await expect(refuseOldAuthentication(sourceOf(version), credentials)).rejects.toThrow(why)
+    await expect(refuseOldAuthentication(sourceOf(version), credentials)).rejects.toMatchObject({ code: 'MOVE_FAILED', message: expect.stringContaining(why) })
   })
 
   it.each([
+    ['unknown', { password: 'secret' }],
     ['3.0.7', undefined],
     ['4.0.7', { password: 'secret' }],
     ['6.0.0', { username: 'ops', password: 'secret' }],

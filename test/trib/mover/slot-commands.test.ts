@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { countKeys, countSelected, isOnlyWithMasters, keysInSlots, setEverySlot, setSlots } from '../../../src-main/trib/mover/slot-commands.ts'
+import { countKeys, countSelected, isOnlyWithMasters, keysInSlots, setEverySlot, setSlots, textOrRefuse } from '../../../src-main/trib/mover/slot-commands.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed, SILENCE } from './model/reply.ts'
 
@@ -48,7 +48,7 @@ describe('a server that waits for its replicas', () => {
   it('is given no further slots once a replica hangs, which is named', async () => {
     const cluster = start()
     cluster.source.when(/SETSLOT/, () => WITHOUT_REPLICAS, Infinity)
-    cluster.source.when(/INFO replication/, () => `role:master\r\n${replica(5)}`)
+    cluster.source.when(/INFO replication/, () => `role:master\r\n${replica(5).replace('slave0', 'slave10')}`)
     await expect(setSlots(await cluster.node(cluster.source), SLOTS, ['STABLE'])).rejects.toMatchObject({
       code: 'MOVE_FAILED',
       lines: ['[ERR] Replica 10.0.0.9:7009 of node 127.0.0.1:7000 has not answered for 5 s.', '      127.0.0.1:7000 changes the state of a slot only after all its replicas have heard of it. Restart or stop that replica, then continue.'],
@@ -56,7 +56,7 @@ describe('a server that waits for its replicas', () => {
     expect(commands(cluster)).toEqual(['0'])
   })
 
-  it.each([['that answered just now', replica(4)], ['that is still being filled', replica(9, 'wait_bgsave')], ['that another field speaks of', replica(9).replace('slave0', 'slave0_x')]])('does not blame a replica %s', async (_, fields) => {
+  it.each([['that answered just now', replica(4)], ['that is still being filled', replica(9, 'wait_bgsave')], ['that another field speaks of', replica(9).replace('slave0', 'slave0_x')], ['of earlier times', `old_${replica(9)}`], ['of which it may not ask', failed('NOPERM')]])('does not blame a replica %s', async (_, fields) => {
     const cluster = start()
     cluster.source.when(/SETSLOT/, () => WITHOUT_REPLICAS)
     cluster.source.when(/INFO replication/, () => fields)
@@ -132,4 +132,25 @@ describe('the refusal of a node that has become a replica', () => {
     ['ERR Unknown node', false],
     [undefined, false],
   ])('is known: %s', (error, isKnown) => expect(isOnlyWithMasters(error)).toBe(isKnown))
+})
+
+it('of slots that went in one write, only those without replicas are sent again, and each keeps its own answer', async () => {
+  const cluster = ModelCluster.start(SLOTS)
+  for (const [slot, reply] of [[1, failed('ERR first')], [2, WITHOUT_REPLICAS], [2, failed('ERR second')]] as const) cluster.source.when(new RegExp(`SETSLOT ${slot} `), () => reply)
+  expect(await setSlots(await cluster.node(cluster.source), [0, 1, 2], ['STABLE'])).toEqual([undefined, 'ERR first', 'ERR second'])
+  expect(cluster.source.heardOf(/SETSLOT/)).toHaveLength(4)
+})
+
+it('no connection is opened for which there is no slot', async () => {
+  const cluster = ModelCluster.start(SLOTS)
+  cluster.source.facts = VALKEY
+  await setSlots(await cluster.node(cluster.source), [0, 1, 2], ['STABLE'])
+  expect(cluster.connectionCount(7000)).toBe(2)
+})
+
+it('nil is read as an empty text', async () => {
+  const cluster = ModelCluster.start(SLOTS)
+  const node = await cluster.node(cluster.source)
+  cluster.source.when(/GETKEYSINSLOT/, () => [null])
+  expect([await keysInSlots(node, [1], [1]), textOrRefuse({ type: 'nil' }, node, 'TYPE')]).toEqual([[['']], ''])
 })

@@ -141,6 +141,7 @@ describe.each(KINDS)('a target that does not take all: %s', (_, write) => {
     expect(contentOf(source)).toEqual(before)
     expect(target.keysIn(SLOT)).toEqual(isBusy ? keys.slice(0, 1) : [])
     expect(source.migrating.size).toBe(0)
+    expect(target.heard.filter((command) => command.startsWith('EXISTS'))).toEqual([])
   })
 
   it('or has thrown one out again before the source deletes any: that one stays at the source', async () => {
@@ -199,4 +200,23 @@ describe.each(KINDS)('a source that fails in the middle of handing over: %s', (_
     expect(unanswered).toEqual([SLOT])
     expect(target.db.size).toBe(source.db.size)
   })
+})
+
+it.each(KINDS)('a slot in which nothing changes is handed over by one script, with a key that came after the count: %s', async (_, write) => {
+  const keys = write()
+  source.when(/GETKEYSINSLOT/, () => void source.run('SET', `{${TAG}}:new`, 'new'))
+  expect(await copy()).toEqual({ isOpen: true, movedCount: keys.length + 1 })
+  expect(source.heard.filter((command) => command.startsWith('EVAL'))).toHaveLength(1)
+})
+
+it('a key that has gone before its value is read is left out, also where no key ends', async () => {
+  const keys = writeMixed()
+  source.when(/^DUMP/, () => void source.run('DEL', keys[0]!))
+  await copy()
+  expect(target.keysIn(SLOT)).toEqual(keys.slice(1))
+})
+
+it('a slot without keys has no values to ask for', async () => {
+  await copy()
+  expect(source.heard.filter((command) => command.startsWith('MGET'))).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
-import { failed, LOST } from './model/reply.ts'
+import { failed, LOST, SILENCE } from './model/reply.ts'
 
 const SLOTS = [1, 2, 3]
 const FULL = failed("OOM command not allowed when used memory > 'maxmemory'.")
@@ -200,4 +200,30 @@ describe('a key with another value at the target', () => {
     expect([cluster.source.keys().get(key), cluster.target.keys().get(key)]).toEqual(['of the source', 'of the target'])
     expect(cluster.touched).not.toContainEqual(CLEARED)
   })
+})
+
+it('a move that backs out closes only slots that it opened in vain', async () => {
+  const cluster = start()
+  cluster.fill([2, 3])
+  cluster.target.slots.owners.set(1, cluster.target.nodeId)
+  cluster.target.when(new RegExp(`RESTORE-ASKING \\{${tagOfSlot(3)}\\}`), () => FULL)
+  await cluster.refusal(SLOTS)
+  expect(cluster.target.heardOf(/STABLE/)).toEqual(['CLUSTER SETSLOT 3 STABLE'])
+})
+
+it('slots without an answer are journalled as ranges, in whichever order they went', async () => {
+  const cluster = start()
+  cluster.fill(SLOTS)
+  cluster.source.when(/^EVAL/, () => SILENCE, 2)
+  cluster.source.when(/^EVAL/, () => LOST)
+  await cluster.refusal([3, 1, 2])
+  expect([cluster.touched[1]!.copies, cluster.target.keys().size]).toMatchObject([{ unanswered: [[1, 3]] }, 0])
+})
+
+it('a move that is stopped tells of a failure in its last slots, and not of a safe point', async () => {
+  const slots = Array.from({ length: 70 }, (_, slot) => slot)
+  const cluster = start(slots)
+  cluster.target.when(/SETSLOT 5 IMPORTING/, () => void cluster.stop.abort())
+  cluster.target.when(/SETSLOT 3 NODE/, () => failed('ERR not now'))
+  expect(await cluster.refusal(slots)).toMatchObject({ code: 'MOVE_FAILED' })
 })

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
+import { failed } from './model/reply.ts'
 
 const SLOTS = [1, 2, 3]
 /** Of the source, and not moved: a node without slots would become a replica. */
@@ -74,6 +75,8 @@ describe('a slot', () => {
     for (let i = 0; i < 4100; i++) cluster.source.keys().set(`{${tagOfSlot(2)}}:${i}`, String(i))
     const keys = new Map(cluster.source.keys())
     await cluster.move(SLOTS, { batchKeys: 4000 })
+    // Only its very first key has the short timeout.
+    expect(cluster.source.heardOf(/ 1500 KEYS/)).toHaveLength(1)
     expectMoved(cluster, keys)
   })
 
@@ -84,6 +87,7 @@ describe('a slot', () => {
     await cluster.move(SLOTS)
     expectMoved(cluster, first)
     expectMoved(cluster, other, 5)
+    expect(cluster.source.heardOf(/GETKEYSINSLOT \d 4000/).map((command) => command.split(' ')[2])).toEqual(['1', '2', '2', '3'])
   })
 
   it('goes by MIGRATE when its values are too large to be held in memory, and no longer when they are not', async () => {
@@ -93,10 +97,12 @@ describe('a slot', () => {
     source.settings.set('cluster-node-timeout', '1000')
     const sizeOf = (slot: number, size: number): unknown => source.sizes.set(source.keysIn(slot)[0]!, size)
     sizeOf(1, 4_000_001)
-    sizeOf(3, 3_900_000)
+    for (const key of source.keysIn(3)) source.sizes.set(key, 0)
+    sizeOf(3, 4_000_000)
     source.sizes.set('of another slot', 10_000_000)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
+    expect(source.heardOf(/GETKEYSINSLOT/).map((command) => command.split(' ')[2]).filter((slot) => slot !== '1' && slot !== '3')).toEqual([])
     const migrated = source.heard.filter((command) => command.startsWith('MIGRATE'))
     expect(migrated.some((command) => command.includes(`{${tagOfSlot(1)}}`))).toBe(true)
     expect(migrated.some((command) => command.includes(`{${tagOfSlot(3)}}`))).toBe(false)
@@ -108,6 +114,7 @@ describe('slots that change together', () => {
     const slots = Array.from({ length: 150 }, (_, slot) => slot)
     const cluster = ModelCluster.start([...slots, 1000])
     const { source, target } = cluster
+    vi.advanceTimersByTime(60_000)
     const take = (ms: number) => (): undefined => void vi.advanceTimersByTime(ms)
     target.when(/SETSLOT 0 IMPORTING/, take(100))
     source.when(/SETSLOT 0 MIGRATING/, take(200))
@@ -141,6 +148,7 @@ describe('a move that was cut off, when it is gone on with', () => {
     else cluster.target.keys().set(key!, keys.get(key!)!)
     await cluster.move([2])
     expect([cluster.touched, cluster.target.keys()]).toEqual([[{ slots: [2] }], keys])
+    expect(cluster.source.heardOf(/^EVAL/)).toEqual([])
   })
 
   it('tells all who do not know yet of slots that have been handed over', async () => {
@@ -151,5 +159,54 @@ describe('a move that was cut off, when it is gone on with', () => {
     source.slots.migrating.set(2, target.nodeId)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
+  })
+})
+
+describe('a move', () => {
+  const slotsIn = (commands: readonly string[]): number[] => commands.map((command) => Number(command.split(' ')[2]))
+
+  it('repeats nothing for slots that were copied, or that the target owns already', async () => {
+    const cluster = start()
+    const { source, target } = cluster
+    cluster.fill([1, 2])
+    target.slots.owners.set(2, target.nodeId)
+    await cluster.move(SLOTS)
+    expect([source.heardOf(/^CLUSTER SETSLOT \d MIGRATING/), target.heardOf(/SETSLOT \d NODE/), source.heardOf(/^CLUSTER GETKEYSINSLOT/)].map(slotsIn)).toEqual([[3], [1, 3], [1, 2]])
+    expect(source.heardOf(/^EVAL/)).toHaveLength(1)
+  })
+
+  it('knows how many keys it has before the first one goes', async () => {
+    const cluster = start()
+    const keys = cluster.fill(SLOTS)
+    let atFirst: unknown
+    cluster.target.when(/IMPORTING/, () => void (atFirst = cluster.meter.progress()))
+    await cluster.move(SLOTS)
+    expect(atFirst).toMatchObject({ keysDone: 0, keyCount: keys.size })
+  })
+
+  it('copies nothing where clocks cannot be compared, for keys would end at another time', async () => {
+    const cluster = start()
+    const keys = cluster.fill(SLOTS)
+    cluster.target.when(/^TIME/, () => failed('NOPERM'))
+    await cluster.move(SLOTS)
+    expectMoved(cluster, keys)
+    expect(cluster.source.heardOf(/^EVAL/)).toEqual([])
+  })
+
+  it.each([[false, 1], [true, 0]])('tries the target with a key of the first slot that has any, unless they have gone since (%s)', async (areGone, tries) => {
+    const cluster = start()
+    cluster.fill([2])
+    if (areGone) cluster.source.when(/GETKEYSINSLOT/, () => void cluster.source.keys().clear())
+    await cluster.move(SLOTS, { batchKeys: 7 })
+    expect(cluster.source.heardOf(/^DUMP/)).toHaveLength(tries)
+  })
+
+  it('lists no keys in a database that has none of its slots', async () => {
+    const cluster = start()
+    for (const { settings } of cluster.servers) settings.set('cluster-databases', '16')
+    cluster.fill([1])
+    cluster.fill([REST], 5)
+    await cluster.move(SLOTS)
+    expect(slotsIn(cluster.source.heardOf(/GETKEYSINSLOT \d 4000/))).toEqual([1])
   })
 })

@@ -19,6 +19,15 @@ describe('the keys of a slot as they came over the wire', () => {
   it.each([
     ['an error', '-ERR no\r\n'],
     ['a value that is no string', '*2\r\n$1\r\na\r\n$-1\r\n'],
+    ['a number alone', ':0\r\n'],
     ['a number', '*1\r\n:1\r\n'],
   ])('are read in the general way after %s', (_, text) => expect(bulksOf(Buffer.from(text))).toBeUndefined())
+})
+
+it.each([['long names', 'k'.repeat(500), ''], ['long values', '', 'v'.repeat(500)], ['next to nothing', '', '']])('nothing is cut off where keys have %s', (_, name, value) => {
+  const keys = [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => name + letter)
+  const texts = new SlotTexts(bulksOf(reply(...keys))!, bulksOf(reply(...keys.map(() => value)))!)
+  const separator = '|'.repeat(100)
+  expect(texts.restoreRequest().equals(restoreRequest(texts.copies()))).toBe(true)
+  expect(texts.fingerprint(separator)).toEqual(fingerprintOf(texts.copies(), false, separator))
 })

@@ -100,3 +100,20 @@ describe('turning slots round', () => {
     expect([cluster.source.heard, cluster.target.heard]).toEqual([[], []])
   })
 })
+
+it('a source imports nothing until it has heard of the target, and of each of its slots', async () => {
+  const { cluster, turn } = start()
+  const { source, target } = cluster
+  const news = [...SLOTS]
+  const lineOf = source.lineOf.bind(source)
+  source.lineOf = (node) => (node === target && news.length === SLOTS.length ? '' : lineOf(node))
+  cluster.gossip = () => void source.slots.owners.set(news.shift()!, target.nodeId)
+  await turn()
+  expect(news).toEqual([])
+})
+
+it('a single slot is turned round in one transaction', async () => {
+  const { cluster, turn } = start()
+  await turn([1])
+  expect(cluster.target.heardOf(/MULTI|SETSLOT|EXEC/)).toEqual(['MULTI', `CLUSTER SETSLOT 1 NODE ${cluster.target.nodeId}`, `CLUSTER SETSLOT 1 MIGRATING ${cluster.source.nodeId}`, 'EXEC'])
+})

@@ -4,7 +4,7 @@ import { typesOf, valueTexts } from '../../../src-main/trib/mover/value-texts.ts
 import { DataCluster } from './data/data-cluster.ts'
 import type { DataServer } from './data/data-server.ts'
 import { contentOf, keyOf, SLOTS, TAGS, writeEveryKind } from './data/people.ts'
-import { failed } from './data/replies.ts'
+import { array, bulk, failed } from './data/replies.ts'
 
 const [SLOT] = SLOTS
 const KEY = keyOf(TAGS[0], '忠誠')
@@ -149,4 +149,16 @@ describe('a server that does not tell', () => {
     const ends = await cluster.ends()
     expect(await typesOf(ends.source, [KEY, `${KEY}:2`])).toEqual(['string', 'none'])
   })
+})
+
+it.each([
+  ['hash', 'its pairs, sorted', array(['b', '1', 'a', '2']), ['["a","2"]', '["b","1"]']],
+  ['list', 'its items, where nil is empty', `*3\r\n${bulk('b')}$-1\r\n${bulk('a')}`, ['b', '', 'a']],
+  ['string', 'not empty if the key has just gone', '$-1\r\n', 'nil'],
+  ['stream', 'its lasting fields, each once', array(['length', '1', 'lag', '5', 'entries', ['1-0'], 'groups', ['odd']]), [['length', '1'], ['entries', ['1-0']], ['groups', ['[]']]]],
+  ['stream', 'also a field without a name or a value', '*2\r\n$-1\r\n$-1\r\n', [['', null]]],
+])('the text of a %s is %s', async (type, _, reply, parts) => {
+  source.when(/^TYPE/, () => `+${type}\r\n`)
+  source.when(/^(HGETALL|LRANGE|GET|XINFO)/, () => reply)
+  expect((await textsOfBoth([KEY]))[0]).toEqual([`${type} ${JSON.stringify(parts)}`])
 })

@@ -33,3 +33,12 @@ describe('before slots move', () => {
     await expect(wait()).rejects.toMatchObject({ code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 30 s.', `      Node ${cluster.target.nodeId} has not heard of epoch 1 of node ${cluster.source.nodeId} yet.`] })
   })
 })
+
+it.each([['says otherwise itself', 'connected', false, false], ['cannot be asked', 'connected', true, true], ['has no link', 'disconnected', true, false]])('a node that seems to have the epoch of the source is waited for only if that may be so: it %s', async (_, link, isDown, waits) => {
+  const { cluster, wait } = start()
+  const { source, third } = cluster
+  source.when(/CLUSTER NODES/, () => source.lineOf(source) + source.lineOf(third).replace('3 connected', `1 ${link}`))
+  if (isDown) cluster.takeDown(third.port)
+  await wait()
+  expect(performance.now() > 0).toBe(waits)
+})

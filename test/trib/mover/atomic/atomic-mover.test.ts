@@ -89,7 +89,8 @@ describe('slots that go as a whole', () => {
     source.when(/^CLUSTER NODES/, () => bulk(`${source.nodeId} 127.0.0.1:7001@17001 myself,master - 0 0 1 connected 1-9\n`), Infinity)
     const startedAt = performance.now()
     expect(await move()).toBe('moved')
-    expect(Math.round((performance.now() - startedAt) / 1000)).toBe(10)
+    // One look at the migration, and then the wait for gossip.
+    expect(performance.now() - startedAt).toBe(50 + 10_000)
   })
 })
 
@@ -157,4 +158,13 @@ describe('an operation that is stopped', () => {
     await expect(move(cluster.context({ signal: stop.signal, onEvent: () => stop.abort() }))).rejects.toMatchObject(CANCELLED)
     expect(source.heard).toContain('CLUSTER CANCELSLOTMIGRATIONS')
   })
+})
+
+it('a server that is busy for exactly ten minutes is asked once more', async () => {
+  source.when(MIGRATE, () => {
+    vi.advanceTimersByTime(600_000)
+    return failed(BUSY)
+  })
+  serveExports(source, cluster.servers)
+  expect(await move()).toBe('moved')
 })

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { MigrationEnds } from '../../../../src-main/trib/mover/atomic/atomic-server.ts'
+import { migrationFields } from '../../../../src-main/trib/mover/atomic/migration-fields.ts'
 import { commonDialect, offeredDialects } from '../../../../src-main/trib/mover/atomic/offered-dialect.ts'
 import { redisMigration } from '../../../../src-main/trib/mover/atomic/redis-migration.ts'
 import { valkeyMigration } from '../../../../src-main/trib/mover/atomic/valkey-migration.ts'
@@ -143,4 +144,9 @@ describe('what a server offers', () => {
     offer(target, atTarget.includes('valkey'), atTarget.includes('redis'))
     expect(await commonDialect(ends.source, ends.target)).toBe(dialect)
   })
+})
+
+it('the fields of a migration are pairs, in which nil is empty', async () => {
+  source.when(/^CLUSTER/, () => `*2\r\n:1\r\n*5\r\n${bulk('message')}$-1\r\n$-1\r\n${bulk('unnamed')}${bulk('odd')}`)
+  expect(migrationFields(await ends.source.send(['CLUSTER', 'GETSLOTMIGRATIONS']))).toEqual([new Map(), new Map([['message', ''], ['', 'unnamed']])])
 })

@@ -19,6 +19,9 @@ interface Rule {
   times: number
 }
 
+/** The only ones that these commands have here. */
+const SUBCOMMANDS: Readonly<Record<string, string>> = { CONFIG: 'GET', MEMORY: 'USAGE', DEBUG: 'DIGEST-VALUE' }
+
 type Handler = (args: string[], session: Session) => Reply
 
 /**
@@ -58,6 +61,10 @@ export class ModelServer {
     this.rules.push({ words, answer, times })
   }
 
+  heardOf(words: RegExp): string[] {
+    return this.heard.filter((command) => words.test(command))
+  }
+
   keys(database = 0): Map<string, string> {
     let keys = this.databases.get(database)
     if (keys === undefined) this.databases.set(database, (keys = new Map()))
@@ -83,6 +90,7 @@ export class ModelServer {
   }
 
   private run([name = '', ...args]: string[], session: Session): Reply {
+    if (name in SUBCOMMANDS && args[0] !== SUBCOMMANDS[name]) return failed(`ERR unknown subcommand '${args[0]}'`)
     const handler = this.handlers[name]
     const reply = handler === undefined ? failed(`ERR unknown command '${name}'`) : handler(args, session)
     if (name !== 'ASKING') session.isAsking = false

@@ -29,7 +29,7 @@ export class ModelSlots {
     } else if (state === 'IMPORTING') {
       if (this.owns(slot)) return failed(`ERR I'm already the owner of hash slot ${slot}`)
       this.importing.set(slot, nodeId)
-    } else return this.give(slot, nodeId, keyCount)
+    } else return state === 'NODE' ? this.give(slot, nodeId, keyCount) : failed('ERR Invalid CLUSTER SETSLOT action or number of arguments.')
     return OK
   }
 
