@@ -88,3 +88,47 @@ describe('a change that ends early', () => {
     expect((await endedBy(error)).progress).toEqual({ ...START, status: 'failed', message })
   })
 })
+
+describe('a change while it runs', () => {
+  const running = async () => {
+    let handles!: RunHandles
+    const run = new ChangeRun((given) => new Promise(() => void (handles = given)), String, () => undefined, { keysPerSecond: 100, stepsDone: 2 })
+    await Promise.resolve()
+    return { run, ...handles }
+  }
+
+  it('begins where an earlier one stopped, and follows a new throttle', async () => {
+    const { run, throttle } = await running()
+    expect([run.progress, throttle]).toEqual([{ ...START, stepsDone: 2, mostKeysPerSecond: 100 }, { keysPerSecond: 100 }])
+    run.slowTo(5)
+    expect([run.progress.mostKeysPerSecond, throttle.keysPerSecond]).toEqual([5, 5])
+  })
+
+  it('shows that it waits for the word to switch over, until that comes', async () => {
+    const { run, askSwitchOver } = await running()
+    const answer = askSwitchOver()
+    expect(run.progress.awaitsSwitchOver).toBe(true)
+    run.switchOver()
+    expect([run.progress.awaitsSwitchOver, await answer]).toEqual([false, true])
+  })
+
+  it('either copies or follows', async () => {
+    const following = { keyCount: 1, changesPerSecond: 2, waitingCount: 3, behindMs: 4 }
+    const events: TribEvent[] = [{ kind: 'progress', ...MOVING }, { kind: 'following', ...following }]
+    expect([await after(...events), await after(...events.toReversed())]).toMatchObject([{ following, moving: undefined }, { following: undefined, moving: MOVING }])
+  })
+
+  it('shows the pairs of nodes whose move has begun and not ended', async () => {
+    const { run, onEvent } = await running()
+    const moves = ['ab', 'ac', 'cb'].map((pair): Step => ({ do: 'move-slots', sourceId: pair[0]!, targetId: pair[1]!, ranges: [] }))
+    for (const step of [...moves, STEP]) onEvent({ kind: 'step-begun', index: 0, stepCount: 4, step })
+    onEvent({ kind: 'step-done', index: 0, stepCount: 4, step: moves[0]! })
+    expect(run.progress.lanes).toEqual([{ sourceId: 'a', targetId: 'c' }, { sourceId: 'c', targetId: 'b' }])
+  })
+
+  it('fails without the commands for which the app has buttons', async () => {
+    const { run } = started(() => Promise.reject(new TribRefusal('MOVE_FAILED', ['[ERR] No. To undo: wait', '    To continue: resume', '    To undo: rollback'])))
+    await run.ended
+    expect(run.progress.message).toBe('No. To undo: wait')
+  })
+})

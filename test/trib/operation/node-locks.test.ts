@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { lockNodes } from '../../../src-main/trib/operation/node-locks.ts'
+import { isUnderWay, lockNodes } from '../../../src-main/trib/operation/node-locks.ts'
 
 let folder: string
 let former: string
@@ -57,4 +57,11 @@ describe('the nodes of an operation', () => {
   it('are not worked with where they cannot be locked', () => {
     expect(() => lockNodes(folder, ['no/folder'], 'one')).toThrow('ENOENT')
   })
+})
+
+it('an operation is under way as long as it holds its nodes, and no other is', () => {
+  const free = lockNodes(folder, ['a'], 'one')
+  expect([isUnderWay(folder, 'one', ['a']), isUnderWay(folder, 'two', ['a']), isUnderWay(folder, 'one', [])]).toEqual([true, false, false])
+  free()
+  expect(isUnderWay(folder, 'one', ['a'])).toBe(false)
 })

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { useStillTime } from '../../support/still-time.ts'
-import { mixedCluster, trib } from '../command-line/paper-trib.ts'
+import { healthyCluster, mixedCluster, plannedBy, trib } from '../command-line/paper-trib.ts'
 import type { PaperCluster } from '../steps/paper/paper-cluster.ts'
 import type { PaperNode } from '../steps/paper/paper-node.ts'
 
@@ -30,4 +30,16 @@ describe('trib restart', () => {
   it.each(['restart', 'restart 127.0.0.1:7001 127.0.0.1:7002'])('%s is wrong usage', async (words) => {
     expect(await trib(cluster, words)).toMatchObject({ exitCode: 2, problems: ['trib restart needs one node of the cluster', 'See: slotscope trib help'] })
   })
+})
+
+it('a primary is restarted only when all nodes agree that its shard follows the successor', async () => {
+  cluster = healthyCluster([0, 8000, undefined, undefined, undefined])
+  const ids = cluster.nodes.map(({ nodeId }) => nodeId)
+  for (const [replica, primary] of [[2, 0], [3, 0], [4, 1]] as const) cluster.nodes[replica]!.primaryId = ids[primary]
+  const agreed = (...primaries: (number | null)[]) => ({ do: 'agreed', waitForOk: true, nodes: primaries.map((primary, i) => ({ nodeId: ids[i], primaryId: primary === null ? null : ids[primary] })) })
+  expect((await plannedBy(cluster, 'restart 127.0.0.1:7001')).plan).toMatchObject({ kind: 'restart', steps: [
+    ...[2, 3, 4].map((i) => ({ do: 'restart', nodeId: ids[i] })),
+    { do: 'failover', nodeId: ids[2] }, agreed(2, null, null, 2, 1), { do: 'restart', nodeId: ids[0] },
+    { do: 'failover', nodeId: ids[4] }, agreed(2, 4, null, 2, null), { do: 'restart', nodeId: ids[1] },
+  ] })
 })
