@@ -137,6 +137,8 @@ export class LiveCopier {
     this.keyBytes = Math.max(100, bytes / Math.max(1, present.length), this.keyBytes / 2)
     for (const { key, dump } of present) if (mayBeStream(dump)) this.streams.add(key)
     await this.place(await this.withoutOthers(present))
+    // The cluster's key is in nobody's way once the source has none of that name.
+    for (const { key, dump } of found) if (dump === undefined) this.taken.delete(key)
     const gone = found.filter(({ key, dump }) => dump === undefined && record.get(key) !== undefined).map(({ key }) => key)
     if (gone.length > 0) await this.takeBack(gone, isTold)
   }

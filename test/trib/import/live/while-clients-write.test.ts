@@ -432,3 +432,9 @@ describe('taking a live import back', () => {
     expect([told('ok').at(-1), told('warning')]).toEqual([`127.0.0.1:7001 takes writes again. ${deletedCount} copies were deleted in the cluster.`, warnings])
   })
 })
+
+it('a key of the cluster is in the way no longer once the source has none of that name', async () => {
+  first.keysIn().set(A, 'of the cluster')
+  await run(() => write(A))
+  expect([inCluster(), locks()[0]]).toEqual([{ [A]: 'of the cluster', [C]: 'c' }, LOCKED])
+})
