@@ -102,6 +102,8 @@ async function copyLast(
   const inCluster = counts.includes(undefined) ? undefined : counts.reduce<number>((sum, count) => sum + count!, 0)
   const missing = whatIsMissing({ source: inSource, copied: record.lastingCount, cluster: inCluster })
   if (missing !== undefined) return { kind: 'look-again', why: missing }
+  // Keys that expire are not counted, so the numbers don't show that one of them was left out.
+  if (copier.taken.size > 0) return { kind: 'look-again', why: 'The cluster has keys of its own in the way.' }
   return held.heldMs > limitMs ? { kind: 'too-slow', heldMs: held.heldMs } : undefined
 }
 

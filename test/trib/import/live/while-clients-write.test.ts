@@ -438,3 +438,14 @@ it('a key of the cluster is in the way no longer once the source has none of tha
   await run(() => write(A))
   expect([inCluster(), locks()[0]]).toEqual([{ [A]: 'of the cluster', [C]: 'c' }, LOCKED])
 })
+
+it('there is no switch-over if the last write, of a key that expires, meets a key of the cluster', async () => {
+  first.keysIn().set(B, 'of the cluster')
+  atLastMoment(() => {
+    write(B, 'last')
+    source.next(/^PEXPIRETIME/, 5000)
+    source.next(/^INFO keyspace$/, 'db0:keys=3,expires=1')
+  })
+  await expect(run()).rejects.toMatchObject({ code: 'BUSY_KEYS' })
+  expect([inCluster()[B], locks()[0]]).toEqual(['of the cluster', '0'])
+})
