@@ -77,7 +77,14 @@ export class PrimaryFinder {
   /** Listens to one sentinel, and goes on with another when it is gone. */
   async #listen(): Promise<void> {
     try {
-      const ear = await firstToAnswer(this.#sentinels, (sentinel) => this.#open(sentinel))
+      let first: NodeConnection | undefined
+      const ear = await firstToAnswer(this.#sentinels, async (sentinel) => {
+        const connection = await this.#open(sentinel)
+        first ??= connection
+        // A slow sentinel may let us in after another one did.
+        if (connection !== first) connection.close()
+        return first
+      })
       this.#ear = ear
       if (this.#closed) return ear.close()
       ear.startStream(['SUBSCRIBE', '+switch-master'], (message) => this.#hear(message))

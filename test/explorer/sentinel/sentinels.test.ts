@@ -386,3 +386,13 @@ describe('a watch of replication', () => {
     expect([await ask(), questions.length]).toEqual([{ report: 'late' }, 2])
   })
 })
+
+it('a sentinel that lets us in after another one did keeps no connection', async () => {
+  nodes = new MemoryNodes((_, port) => (port === 11 ? undefined : OK))
+  const finder = finderOf({ sentinels: [nodeAt(11), nodeAt(12)], credentials: { password: 'secret' } })
+  finder.onSwitch(() => undefined)
+  await pass(300)
+  nodes.tell(11, OK)
+  await pass()
+  expect([subscribed(), nodes.openCount]).toEqual([['12 SUBSCRIBE +switch-master'], 1])
+})
