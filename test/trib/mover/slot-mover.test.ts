@@ -102,7 +102,7 @@ describe('a slot', () => {
     source.sizes.set('of another slot', 10_000_000)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
-    expect(source.heardOf(/GETKEYSINSLOT/).map((command) => command.split(' ')[2]).filter((slot) => slot !== '1' && slot !== '3')).toEqual([])
+    expect(source.heardOf(/^CLUSTER GETKEYSINSLOT/).map((command) => command.split(' ')[2]).filter((slot) => slot !== '1' && slot !== '3')).toEqual([])
     const migrated = source.heard.filter((command) => command.startsWith('MIGRATE'))
     expect(migrated.some((command) => command.includes(`{${tagOfSlot(1)}}`))).toBe(true)
     expect(migrated.some((command) => command.includes(`{${tagOfSlot(3)}}`))).toBe(false)
