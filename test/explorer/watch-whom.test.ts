@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest'
+import { useStillTime } from '../support/still-time.ts'
 import { memberId } from './cluster-nodes-sample.ts'
 import { nodeAt } from './memory-nodes.ts'
 import { addressOf, nodesTold, stopWatches, watchedNodes, watchOf, type Special } from './watched-nodes.ts'
@@ -105,4 +106,19 @@ describe('a server without cluster mode', () => {
     expect(topology.nodes.map(({ host, role, health }) => [host, role, health])).toEqual([['127.0.0.1', 'replica', 'ok'], ['224.0.0.7', 'primary', 'unknown']])
     expect(new Set(nodes.dials)).toEqual(new Set([2]))
   })
+})
+
+it('a cluster of 64 is small: all its views are read for the first picture', async () => {
+  const watch = watchOf(watchedNodes(64))
+  useStillTime({ stopsTimeouts: true })
+  await watch.refresh()
+  expect(watch.views.silent).toEqual([])
+})
+
+it('a seed that is alone with slots has not left its cluster', async () => {
+  let count = 4
+  const watch = watchOf(watchedNodes(4, (command, port) => (command === 'CLUSTER NODES' && port === 1 ? nodesTold(count, port) : undefined)))
+  await watch.refresh()
+  count = 1
+  expect((await watch.refresh()).nodes).toHaveLength(1)
 })
