@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { freePorts } from '../support/free-ports.ts'
+import { freePortRow } from '../support/free-ports.ts'
 import { environmentWith, nodeFolder } from '../support/other-nodes.ts'
 import { builtSlotscope } from '../support/program.ts'
 import { until } from '../support/until.ts'
@@ -103,7 +103,7 @@ describe.skipIf(process.platform !== 'linux').each(cases)('Slotscope installed f
   })
 
   it('starts a sandbox, and trib finds it whole', async () => {
-    const [port] = await freePorts(1)
+    const port = await freePortRow(6)
     const { child, told } = await start('sandbox', 'up', '--port', String(port))
     expect(told).toMatchObject({ event: 'ready' })
     expect(run('npx', 'slotscope', 'trib', 'check', `127.0.0.1:${port}`)).toContain('[OK] All 16384 slots covered.')
@@ -114,7 +114,7 @@ describe.skipIf(process.platform !== 'linux').each(cases)('Slotscope installed f
   })
 
   it('speaks TLS on both sides', async () => {
-    const [port] = await freePorts(1)
+    const port = await freePortRow(6)
     const { child, told } = await start('sandbox', 'up', '--tls', '--replicas', '0', '--port', String(port))
     expect(run('node', 'node_modules/.bin/slotscope', 'cli', '--tls', '--cacert', (told['tls'] as { caFile: string }).caFile, '-p', String(port), '--bigkeys')).toContain('Sampled 0 keys')
     await end(child)
