@@ -16,7 +16,7 @@ export async function runInLanes(moves: readonly NumberedMove[], run: (move: Num
   const waiting = [...moves]
   const running = new Map<NumberedMove, Promise<NumberedMove>>()
   const failures: unknown[] = []
-  while (waiting.length > 0 || running.size > 0) {
+  for (;;) {
     for (const next of failures.length === 0 ? startable(waiting, [...running.keys()]) : []) {
       waiting.splice(waiting.indexOf(next), 1)
       const attempt = run(next).catch((error: unknown) => void failures.push(error))

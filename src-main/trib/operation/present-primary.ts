@@ -22,7 +22,7 @@ export async function presentPrimary(nodeId: string, context: Nodes, takeoverMs 
 
 async function primaryOf(nodeId: string, { nodes }: Nodes): Promise<string> {
   const { myself } = await (await nodes.get(nodeId)).view()
-  return myself.role === 'replica' && myself.primaryId !== undefined ? myself.primaryId : nodeId
+  return (myself.role === 'replica' ? myself.primaryId : undefined) ?? nodeId
 }
 
 /** Waits until a replica has taken the node's place. The node itself is asked again, too, because only the connection may have been lost. */

@@ -13,6 +13,8 @@ const READING = new Set([
 ])
 /** Commands about keys: their number says enough, and their values are nobody's business. */
 const ABOUT_KEYS = /^(?:migrate|restore|restore-asking|del|eval|evalsha)$/i
+/** Enough for the first two words of a command. */
+const START_BYTES = 60
 
 interface Group {
   readonly node: string
@@ -29,14 +31,13 @@ export class SentSummary {
   /** @returns false if all of them only look */
   add(node: string, commands: SentCommands): boolean {
     if ('encoded' in commands) return this.addEncoded(node, commands)
-    let [isChange, last]: [boolean, readonly Bytes[] | undefined] = [false, undefined]
+    let last: { readonly command: readonly Bytes[]; readonly isChange: boolean } | undefined
     let isAnyChange = false
     for (const command of commands) {
       // Most writes hold many commands of one kind.
-      if (last === undefined || command[0] !== last[0] || command[1] !== last[1]) isChange = changes(command)
-      last = command
-      if (isChange) this.addCommand(node, command)
-      isAnyChange ||= isChange
+      if (last === undefined || command[0] !== last.command[0] || command[1] !== last.command[1]) last = { command, isChange: changes(command) }
+      if (last.isChange) this.addCommand(node, command)
+      isAnyChange ||= last.isChange
     }
     return isAnyChange
   }
@@ -49,15 +50,15 @@ export class SentSummary {
   }
 
   private addEncoded(node: string, { encoded, count }: Extract<SentCommands, { encoded: unknown }>): boolean {
-    const start = typeof encoded === 'string' ? encoded.slice(0, 60) : encoded.subarray(0, 60).latin1Slice()
-    const name = /^\*\d+\r\n\$\d+\r\n([^\r]+)\r\n/.exec(start)?.[1] ?? ''
-    if (!changes([name, /^\*\d+\r\n\$\d+\r\n[^\r]+\r\n\$\d+\r\n([^\r]+)\r\n/.exec(start)?.[1] ?? ''])) return false
-    this.group(node, asciiUpper(name)).keyCount += count
+    // Each word of a command comes after a line with its length.
+    const words = encoded.slice(0, START_BYTES).toString().split('\r\n').filter((_, line) => line === 2 || line === 4)
+    if (count === 0 || !changes(words)) return false
+    this.group(node, asciiUpper(words[0]!)).keyCount += count
     return true
   }
 
   private addCommand(node: string, command: readonly Bytes[]): void {
-    const [name = '', second = '', third = '', ...rest] = command
+    const [name, second, third, ...rest] = command as readonly [Bytes, ...Bytes[]]
     if (asciiLower(name) === 'cluster' && asciiLower(second) === 'setslot') this.group(node, rest.join(' ')).slots.push(Number(third))
     else if (ABOUT_KEYS.test(name)) this.group(node, asciiUpper(name)).keyCount += keyCountOf(command)
     else this.group(node, asciiLower(name) === 'script' ? 'SCRIPT LOAD' : commandText(command)).times += 1
@@ -72,7 +73,7 @@ export class SentSummary {
 }
 
 function changes(command: readonly Bytes[]): boolean {
-  return !isKnownToLook(command) && !READING.has(asciiLower(command[0] ?? ''))
+  return !isKnownToLook(command) && !READING.has(asciiLower(command[0]!))
 }
 
 function keyCountOf(command: readonly Bytes[]): number {

@@ -1,5 +1,6 @@
-import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { fieldMap } from '../../explorer/key-spec.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { countKeys, PATIENT_MS } from '../mover/slot-commands.ts'
 import type { PlanPrimary } from '../plan/plan-primary.ts'
@@ -9,7 +10,7 @@ import type { TribNode } from '../trib-node.ts'
 export type LoadMeasure = 'keys' | 'memory' | 'cpu'
 
 /** Names of the fields in CLUSTER SLOT-STATS (Valkey 8, Redis 8.2). */
-const STAT_NAMES: Readonly<Record<LoadMeasure, readonly string[]>> = { keys: ['key-count'], memory: ['memory-bytes'], cpu: ['cpu-usec'] }
+const STAT_NAMES: Readonly<Record<LoadMeasure, string>> = { keys: 'key-count', memory: 'memory-bytes', cpu: 'cpu-usec' }
 
 /**
  * The load of each slot. Keys are counted. Memory and processor time come from SLOT-STATS, if the server has it. Without it, memory is
@@ -42,16 +43,10 @@ async function slotStats(node: TribNode, measure: LoadMeasure): Promise<Map<numb
   const stats = new Map<number, number>()
   for (const row of rows) {
     const [slot, fields] = replyItems(row) ?? []
-    const value = statOf(fields, STAT_NAMES[measure])
-    if (value !== undefined) stats.set(Number(replyBytes(slot)), value)
+    const value = fieldMap(fields).get(STAT_NAMES[measure])
+    if (value !== undefined) stats.set(Number(replyBytes(slot)), Number(replyBytes(value)))
   }
   return stats.size === 0 ? undefined : stats
-}
-
-function statOf(fields: RespValue | undefined, names: readonly string[]): number | undefined {
-  const items = replyItems(fields) ?? []
-  const at = items.findIndex((item, i) => i % 2 === 0 && names.includes(replyBytes(item) ?? ''))
-  return at === -1 ? undefined : Number(replyBytes(items[at + 1]))
 }
 
 async function meanKeyBytes(node: TribNode, counts: readonly number[]): Promise<number> {

@@ -36,6 +36,11 @@ describe('moves that run at the same time', () => {
     expect((await together(movesOf('b>c', 'a>b'))).rounds).toEqual(['b>c', 'a>b'])
   })
 
+  it('are all waited for, and still count when another has ended', async () => {
+    expect((await together(movesOf('a>x', 'b>x', 'c>x'))).rounds).toEqual(['a>x b>x c>x', 'b>x c>x', 'c>x'])
+    expect((await together(movesOf('a>x', 'b>y', 'b>z'))).rounds).toEqual(['a>x b>y', 'b>y', 'b>z'])
+  })
+
   it('are three for one target at most', async () => {
     expect((await together(movesOf('a>x', 'b>x', 'c>x', 'd>x', 'e>y'))).rounds[0]).toBe('a>x b>x c>x e>y')
   })

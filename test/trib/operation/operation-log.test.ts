@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -43,11 +43,15 @@ describe('the log of an operation', () => {
     expect(vi.getTimerCount()).toBe(0)
   })
 
-  it('is empty where there is none', () => expect(readOperationLog(folder, 'fix-1')).toEqual([]))
+  it('is no file, and reads as empty, while there is nothing to say', () => {
+    open().close()
+    expect([readdirSync(folder), readOperationLog(folder, 'fix-1')]).toEqual([[], []])
+  })
 
   it('says once that it is full', () => {
     const log = open()
-    for (let i = 0; i < 3; i++) log.note('x'.repeat(3_000_000))
+    // With its time, the first line is as long as a log may be.
+    for (const length of [4_000_000 - 26, 21, 21]) log.note('x'.repeat(length))
     expect(texts().map((text) => text.slice(0, 21))).toEqual(['x'.repeat(21), 'x'.repeat(21), 'This log is full. Wha'])
   })
 

@@ -113,7 +113,7 @@ describe('an operation', () => {
 
   it('that is done is taken back only if it was a live import, and only once', async () => {
     const undo = vi.spyOn(importLive, 'undo').mockResolvedValue()
-    const journal = Journal.create(journalFolder, 'import-1', { ...plan, kind: 'import', steps: [{ do: 'import-live', source: { address: { host: 'a', port: 1 }, isSentinel: false, db: 0, name: undefined }, replace: false, recordPath: '' }] }, DEFAULT_MOVE_SETTINGS)
+    const journal = Journal.create(journalFolder, 'import-1', { ...plan, kind: 'import', steps: [{ do: 'import-live', source: { host: 'a', port: 1, db: 0 }, replace: false, recordPath: '' }] }, DEFAULT_MOVE_SETTINGS)
     for (const record of [{ record: 'begin', step: 0 }, { record: 'done', step: 0 }, { record: 'end', outcome: 'done' }] as const) journal.append(record)
     journal.close()
     await rollBackOperation('import-1', request())

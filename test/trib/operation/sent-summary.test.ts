@@ -31,6 +31,8 @@ describe('what an operation sent', () => {
     for (const form of [encoded, Buffer.from(encoded, 'latin1')]) expect(summary.add('a:1', { encoded: form, count: 3 })).toBe(true)
     expect(summary.add('a:1', { encoded: requestBytes(['DUMP', 'k']), count: 1 })).toBe(false)
     expect(summary.add('a:1', { encoded: requestBytes(['CLUSTER', 'GETKEYSINSLOT', '1', '5']), count: 1 })).toBe(false)
+    expect(summary.add('a:1', { encoded: '', count: 0 })).toBe(false)
+    expect(summary.add('a:1', { encoded: requestBytes(['MGET', ...'abcdefghijkl']), count: 1 })).toBe(false)
     expect([summary.take(), summary.take()]).toEqual([['a:1> RESTORE-ASKING: 6 keys'], []])
   })
 

@@ -26,7 +26,7 @@ afterEach(() => view.close())
 
 describe('a cluster as plans see it', () => {
   it('has its nodes by role, with the port of the bus only where that is another than usual', () => {
-    expect(plannedNodes(view)).toEqual([
+    expect(plannedNodes(view)).toStrictEqual([
       { nodeId: A, host: '127.0.0.1', port: 7001, role: 'primary' },
       { nodeId: B, host: '127.0.0.1', port: 7002, role: 'primary' },
       { nodeId: C, host: '127.0.0.1', port: 7003, role: 'replica', primaryId: A },
@@ -77,7 +77,7 @@ describe('what slots carry', () => {
   it.each([
     ['do not know the command', new Error('ERR unknown subcommand')],
     ['measure nothing', []],
-    ['measure something else', [[0, ['key-count', 1, 'network-bytes-in', 5]], [1, ['other', 'memory-bytes']], [6]]],
+    ['measure something else', [[0, ['key-count', 1, 'network-bytes-in', 5]], [1, ['other', 'memory-bytes']], [6], 7]],
   ] as const)('are the share of memory that their keys have where nodes %s', async (_, reply) => {
     for (const letter of ['a', 'b']) cluster.node(letter).replies['CLUSTER SLOT-STATS'] = reply
     cluster.node('a').replies['INFO memory'] = 'used_memory:9999\r\nused_memory_dataset:5000\r\n'

@@ -64,8 +64,10 @@ describe('who has the slots of a planned primary now', () => {
     cluster.node('a').primaryId = C
     cluster.node('c').primaryId = undefined
     expect(await presentPrimary(A, context)).toBe(C)
-    cluster.node('a').replies['CLUSTER NODES'] = `${A} 127.0.0.1:7001@17001 myself,slave - 0 0 1 connected\n`
-    expect(await presentPrimary(A, context)).toBe(A)
+    for (const role of ['slave -', `master ${C}`]) {
+      cluster.node('a').replies['CLUSTER NODES'] = `${A} 127.0.0.1:7001@17001 myself,${role} 0 0 1 connected\n`
+      expect(await presentPrimary(A, context)).toBe(A)
+    }
   })
 
   it('is the replica that takes its place, once it has', async () => {
