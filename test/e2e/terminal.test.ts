@@ -1,6 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { namesForSlot } from '../../src-main/explorer/key-for-slot.ts'
 import { CHROMIUM, screenshot, terminalText } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
@@ -177,9 +180,13 @@ describe.skipIf(isMissing(CHROMIUM, 'the terminal in a real browser'))('the term
 
   it('runs the tools of redis-cli on all primaries, with progress and a stop', async () => {
     await page.locator('[data-testid=terminal]:visible').click()
-    for (const key of ['a', 'b', 'c']) await type(page, `eval "for i = 1, 300 do redis.call('set', KEYS[1] .. i, i) end" 1 tool{${key}}`)
+    const folder = mkdtempSync(join(tmpdir(), 'slotscope-commands-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    writeFileSync(join(folder, 'keys.txt'), Array.from({ length: 3000 }, (_, i) => `set tool:${i} 忠\n`).join(''))
+    await type(page, `--pipe < ${join(folder, 'keys.txt')}`)
+    await shows('errors: 0, replies: 3000')
     await type(page, '--bigkeys --pattern tool*')
-    await shows('900 strings with 2376 bytes')
+    await shows('3000 strings with 9000 bytes')
     await type(page, '--scan --pattern tool* -i 1')
     await shows(/% {2}\d+ of \d+ keys/)
     await picturesOf(page, 'terminal-tool')
