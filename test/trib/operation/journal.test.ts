@@ -44,6 +44,18 @@ describe('the journal of an operation', () => {
     expect(synced).toEqual([true])
   })
 
+  it('gives its file back when it is closed', () => {
+    const journal = Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS)
+    const close = vi.spyOn(fs, 'closeSync')
+    syncBuiltinESMExports()
+    onTestFinished(() => {
+      close.mockRestore()
+      syncBuiltinESMExports()
+    })
+    journal.close()
+    expect(close).toHaveBeenCalledOnce()
+  })
+
   it('tells how far it came', () => {
     const journal = Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS)
     journal.append({ record: 'begin', step: 0 })
