@@ -46,8 +46,9 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     expect(await page.getByTestId('change-total').innerText()).toContain('2,000 slots')
     await page.getByTestId('change-slot-count').fill('2000')
     await page.getByTestId('change-pace').click()
-    await page.getByTestId('change-throttle').fill('100')
-    await until('the plan has the throttle', async () => (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 100'))
+    // About 430 keys move. At this pace they outlast the clicks of the next test, also on a busy machine.
+    await page.getByTestId('change-throttle').fill('8')
+    await until('the plan has the throttle', async () => (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 8'))
     await picturesOf(page, 'change-dialog')
   })
 
@@ -56,10 +57,13 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('change-dialog').waitFor({ state: 'hidden' })
     await page.keyboard.press('Control+2')
     await page.getByTestId('change-slower').click()
-    await page.getByText('(at most 25)').waitFor()
-    await page.getByTestId('change-slower').click()
-    await until('clients are measured, and the pace is lower', async () => /at most 6\).*clients wait/s.test(await page.getByTestId('change-figures').innerText()))
+    await until('clients are measured, and the pace is lower', async () => /at most 2\).*clients wait/s.test(await page.getByTestId('change-figures').innerText()))
     await picturesOf(page, 'change-running')
+    // A pause first finishes the open slots, at the pace that is set.
+    for (const pace of [8, 32]) {
+      await page.getByTestId('change-faster').click()
+      await page.getByText(`(at most ${pace})`).waitFor()
+    }
     await page.getByTestId('change-pause').click()
     await page.getByTestId('change-go-on').waitFor()
     await page.reload()
@@ -92,7 +96,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('change-runbook').click()])
     const runbook = readFileSync(await download.path(), 'utf8')
     expect(runbook).toMatch(/^# Move slots: .+\n\n- Cluster: /)
-    expect(runbook).toMatch(/npx slotscope trib reshard --throttle 100 --from \S+ --to \S+ --slots 2000 127\.0\.0\.1:\d+\n/)
+    expect(runbook).toMatch(/npx slotscope trib reshard --throttle 8 --from \S+ --to \S+ --slots 2000 127\.0\.0\.1:\d+\n/)
     expect(runbook).toMatch(/> CLUSTER SETSLOT \S+ MIGRATING [0-9a-f]{40}\n/)
   })
 
