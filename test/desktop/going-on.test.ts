@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { openTerminalOn, startSandbox, type } from '../e2e/workbench.ts'
 import { CHROMIUM, screenshot, terminalText } from '../support/browser.ts'
+import { freePortRow } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
 import { call, choose, StoodInApp } from './stood-in-app.ts'
@@ -14,7 +15,7 @@ describe.skipIf(isMissing(CHROMIUM, 'how the desktop app goes on after it ended'
   it('offers what was open, with its data and its terminals', async () => {
     app = await StoodInApp.start()
     const before = await app.page()
-    const [port] = await startSandbox(before)
+    const [port] = await startSandbox(before, await freePortRow(6))
     await type(before, 'set key:test:2 value-2')
     await until('the answer is there', async () => (await terminalText(before)).includes('OK'))
     await openTerminalOn(before, port!)

@@ -7,6 +7,7 @@ import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, terminalText } from '../support/browser.ts'
+import { freePortRow } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
 import { seriousFindings } from './accessible.ts'
@@ -24,7 +25,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
   beforeAll(async () => {
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
-    ports = await startSandbox(page)
+    ports = await startSandbox(page, await freePortRow(6))
   })
   afterAll(() => workbench?.close())
 

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../support/browser.ts'
+import { freePortRow } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
 import { carryOut, fromPalette } from './changing.ts'
@@ -24,6 +25,8 @@ describe.skipIf(isMissing(CHROMIUM, 'sandboxes of every mode in the page'))('the
     await dialog.locator(`input[name=mode][value=${mode}]`).click()
     await dialog.getByPlaceholder('chosen for you').fill(name)
     if (mode === 'replication') await dialog.locator('input[name=chain]').click()
+    // It stops and starts again, and another test may take the usual ports meanwhile.
+    if (mode === 'sentinel') await dialog.getByLabel('First port').fill(String(await freePortRow(6)))
     await screenshot(page, `start-dialog-${mode}`)
     await page.getByTestId('start-dialog-submit').click()
     await dialog.waitFor({ state: 'detached', timeout: 60_000 })

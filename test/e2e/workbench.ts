@@ -64,9 +64,17 @@ async function startApp(env: Record<string, string>): Promise<Pick<Workbench, 'a
   return { app, url: await until('a URL is printed', () => /http:\/\/127\.0\.0\.1:\d+\/#token=\S+/.exec(app.output())?.[0]) }
 }
 
-/** Presses the big button and waits for six nodes on the picture; gives their ports, ascending. */
-export async function startSandbox(page: Page): Promise<number[]> {
-  await page.getByTestId('start-sandbox').first().click()
+/**
+ * Presses the big button and waits for six nodes on the picture; gives their ports, ascending.
+ * @param firstPort for a sandbox that stops and starts again: another test may take the usual ports meanwhile
+ */
+export async function startSandbox(page: Page, firstPort?: number): Promise<number[]> {
+  if (firstPort === undefined) await page.getByTestId('start-sandbox').first().click()
+  else {
+    await page.getByRole('button', { name: 'Sandbox options' }).click()
+    await page.getByTestId('start-dialog').getByLabel('First port').fill(String(firstPort))
+    await page.getByTestId('start-dialog-submit').click()
+  }
   await page.getByTestId('sandbox-ready').first().waitFor({ timeout: 30_000 })
   await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
   const marks = await page.locator('[data-testid^=node-health-]').evaluateAll((elements) => elements.map((element) => element.getAttribute('data-testid')!))
