@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Cluster } from 'ioredis'
@@ -13,6 +13,8 @@ import { TribCluster } from '../trib-cluster.ts'
 import type { CrashSubject } from './crash-subject.ts'
 
 const PRELOAD = pathToFileURL(fileURLToPath(new URL('../../support/crash-after.ts', import.meta.url))).href
+/** Without it, each run would spend as long on stripping the types of the preload as on its work. */
+const COMPILED = fileURLToPath(new URL('../../../.cache/compiled', import.meta.url))
 /** Tags of slots 0 to 3, the lowest there are: those that move. */
 export const TAGS = ['{3560}', '{22179}', '{48756}', '{2977}']
 const CROWD = 2500
@@ -76,7 +78,7 @@ export class CrashLab {
 
   /** A run in a process of its own, that may be killed. */
   killable(argv: readonly string[], env: Record<string, string>): Promise<Finished> {
-    return slotscope(['trib', ...argv], { env: { XDG_DATA_HOME: this.cluster.journalFolder, NODE_OPTIONS: `--import=${PRELOAD}`, ...env }, timeoutMs: 60_000 })
+    return slotscope(['trib', ...argv], { env: { XDG_DATA_HOME: this.cluster.journalFolder, NODE_OPTIONS: `--import=${PRELOAD}`, NODE_COMPILE_CACHE: COMPILED, ...env }, timeoutMs: 60_000 })
   }
 
   /** How many commands a whole run sends. */
@@ -92,10 +94,18 @@ export class CrashLab {
     return (await this.trib('resume')).stdout.match(/^[a-z-]+-\d{8}-\S+/m)?.[0]
   }
 
-  /** How many operations have begun so far. */
-  begunCount(): number {
-    const folder = join(this.cluster.journalFolder, 'slotscope', 'trib')
-    return existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.jsonl')).length : 0
+  /** Whether an operation has begun since the journals were cleared. */
+  hasBegun(): boolean {
+    return existsSync(this.journals) && readdirSync(this.journals).some((name) => name.endsWith('.jsonl'))
+  }
+
+  /** `trib` reads all journals, and a run with every point would leave a thousand. */
+  clearJournals(): void {
+    for (const folder of [this.journals, join(this.cluster.journalFolder, SCRATCH)]) rmSync(folder, { recursive: true, force: true })
+  }
+
+  private get journals(): string {
+    return join(this.cluster.journalFolder, 'slotscope', 'trib')
   }
 
   trib(...argv: string[]): Promise<Captured> {

@@ -51,13 +51,13 @@ function spreadPoints(first: number, commandCount: number, { count, turn = 0 }: 
 
 async function crashAt(lab: CrashLab, subject: CrashSubject, point: number, tally: Tally): Promise<void> {
   await subject.prepare(lab)
-  const begunBefore = lab.begunCount()
+  lab.clearJournals()
   const crashed = await lab.killable(subject.argv(lab), { CRASH_AFTER: String(point), CRASH_SKIP: subject.uncounted ?? '' })
   const operation = await lab.unfinished()
   tally.points++
   expect([null, 0], crashed.stderr).toContain(crashed.code)
   if (operation === undefined) {
-    const isDone = lab.begunCount() > begunBefore
+    const isDone = lab.hasBegun()
     if (isDone) tally.afterAll++
     else tally.beforeAnything++
     return isDone ? subject.expectDone(lab) : subject.expectBefore(lab)
