@@ -90,7 +90,7 @@ export class NodeConnection {
     try {
       await connection.greet(options, timeoutMs)
       await checkIdentity(options.address, path.expectedIdAt(options.address), (args) => connection.send(args, timeoutMs))
-      await connection.obeyGuard(timeoutMs)
+      await connection.applyGuard(timeoutMs)
       return connection
     } catch (error) {
       connection.close()
@@ -127,8 +127,7 @@ export class NodeConnection {
     if (this.guard?.isOn === true) return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
     return new Promise((resolve, reject) => {
       this.expect(replyCount, resolve, reject, timeoutMs)
-      if (typeof encoded === 'string') this.socket.write(encoded, 'latin1')
-      else this.socket.write(encoded)
+      this.writeEncoded(encoded)
     })
   }
 
@@ -141,8 +140,7 @@ export class NodeConnection {
     if (this.guard?.isOn === true) return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
     return new Promise((resolve, reject) => {
       this.expect(1, () => undefined, reject, timeoutMs, resolve)
-      if (typeof encoded === 'string') this.socket.write(encoded, 'latin1')
-      else this.socket.write(encoded)
+      this.writeEncoded(encoded)
     })
   }
 
@@ -221,7 +219,7 @@ export class NodeConnection {
   }
 
   /** Reads the node's command table if the connection is read-only, and closes the connection when it becomes so. */
-  private async obeyGuard(timeoutMs: number): Promise<void> {
+  private async applyGuard(timeoutMs: number): Promise<void> {
     const { guard } = this
     if (guard === undefined) return
     if (guard.isOn) await guard.learn(this.address, (args) => this.send(args, timeoutMs))
@@ -252,6 +250,13 @@ export class NodeConnection {
 
   private write(args: readonly Bytes[]): void {
     this.socket.write(requestBytes(args), 'latin1')
+  }
+
+  /** Whatever else is sent in the same turn goes out in the same system call. */
+  private writeEncoded(encoded: Bytes | Buffer): void {
+    this.socket.cork()
+    process.nextTick(() => this.socket.uncork())
+    this.socket.write(encoded, 'latin1')
   }
 
   private receive(chunk: Buffer): void {

@@ -94,3 +94,15 @@ describe('replies handed on as they came', () => {
     expect(() => decoder.nextRaw()).toThrow(ReplyProtocolError)
   })
 })
+
+it.each([1, 7, 1000])('leaves raw replies as they were while later ones arrive, %i bytes at a time', (step) => {
+  const replies = ['a', 'b', 'c'].flatMap((letter) => [`*200\r\n${`$3\r\n${letter.repeat(3)}\r\n`.repeat(200)}`, '+OK\r\n'])
+  const [decoder, stream] = [new ReplyDecoder(), Buffer.from(replies.join(''))]
+  const seen: unknown[] = []
+  const take = (): unknown => (seen.length % 2 === 0 ? decoder.nextRaw() : decoder.next())
+  for (let at = 0; at < stream.length; at += step) {
+    decoder.push(stream.subarray(at, at + step))
+    for (let reply = take(); reply !== undefined; reply = take()) seen.push(reply)
+  }
+  expect(seen).toEqual(replies.map((reply, i) => (i % 2 === 0 ? Buffer.from(reply) : { type: 'simple', text: 'OK' })))
+})

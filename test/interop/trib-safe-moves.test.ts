@@ -203,7 +203,7 @@ describe('a target that takes no keys', () => {
     cluster = await TribCluster.start(kind, { primaries: 3 })
     const ledger = new KeyLedger(cluster)
     // One slot larger than what is copied as a whole, so that the interruption leaves it open.
-    await ledger.fill(cluster.nodes[0]!, { slots: 1, keysPerSlot: 20_000 })
+    await ledger.fill(cluster.nodes[0]!, { slots: 1, keysPerSlot: 26_000 })
     const tag = tagsOf(1)[0]!
     const before = Number(/used_memory:(\d+)/.exec(await cluster.nodes[1]!.text('info', 'memory'))![1])
     await cluster.nodes[1]!.call('config', 'set', 'maxmemory', before + 1_500_000)
@@ -215,7 +215,7 @@ describe('a target that takes no keys', () => {
     // Clients still reach what has gone ahead and what has not.
     expect(await ledger.faults()).toEqual([])
     await succeed('rollback', operation)
-    expect(Number(await cluster.nodes[0]!.text('dbsize'))).toBe(20_000)
+    expect(Number(await cluster.nodes[0]!.text('dbsize'))).toBe(26_000)
     expect(await cluster.nodes[0]!.text('get', `{${tag}}:0:19999`)).toBe(`value of {${tag}}:0:19999`)
     await cluster.nodes[1]!.call('config', 'set', 'maxmemory', '0')
     await expectWhole(ledger)

@@ -42,6 +42,10 @@ export class ReplyDecoder {
   /** How many unread bytes there must be before parsing can continue. */
   private wanted = 1
   private readonly open: OpenAggregate[] = []
+  /** For raw replies: the memory in which the buffer grows, and how far the search for the reply's end has come. */
+  private room: Buffer = Buffer.alloc(0)
+  private scannedBytes = 0
+  private unscannedCount = 1
 
   constructor(limits: ReplyLimits = REPLY_LIMITS) {
     this.limits = limits
@@ -73,22 +77,37 @@ export class ReplyDecoder {
    * @throws ReplyProtocolError if the stream is not RESP2.
    */
   nextRaw(): Buffer | undefined {
-    if (!this.gather()) return undefined
+    this.appendChunks()
     const end = this.endOfReply()
-    if (end === undefined) {
-      this.wanted = this.buffer.length - this.at + 1
-      return undefined
-    }
+    if (end === undefined) return undefined
     const raw = this.buffer.subarray(this.at, end)
     this.at = end
     this.wanted = 1
+    this.scannedBytes = 0
+    this.unscannedCount = 1
     return raw
+  }
+
+  /** A raw reply stays in the buffer until it is whole. So the buffer gets room to grow, or each chunk would copy all those before it. */
+  private appendChunks(): void {
+    if (this.chunks.length === 0) return
+    let end = this.buffer.length
+    if (this.buffer.buffer !== this.room.buffer || end + this.queuedBytes > this.room.length) {
+      this.room = Buffer.allocUnsafeSlow(4 * (end - this.at) + this.queuedBytes)
+      end = this.buffer.copy(this.room, 0, this.at)
+      this.at = 0
+    }
+    for (const chunk of this.chunks.splice(0)) end += chunk.copy(this.room, end)
+    this.queuedBytes = 0
+    this.buffer = this.room.subarray(0, end)
   }
 
   private endOfReply(): number | undefined {
     const { buffer, limits } = this
-    let { at } = this
-    for (let missing = 1; missing > 0; missing--) {
+    let at = this.at + this.scannedBytes
+    for (let missing = this.unscannedCount; missing > 0; missing--) {
+      this.scannedBytes = at - this.at
+      this.unscannedCount = missing
       const marker = buffer[at]
       if (marker === undefined) return undefined
       if (!RESP2_MARKERS.has(marker)) throw unexpected(String.fromCharCode(marker))

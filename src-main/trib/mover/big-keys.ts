@@ -33,25 +33,25 @@ export class BigKeyWatch {
     return new BigKeyWatch(limitBytes, usedBytes > limitBytes)
   }
 
-  /** Sizes of the keys by MEMORY USAGE, in their order. 0 if the server doesn't tell, as before 4.0. */
-  async sizes(node: TribNode, keys: readonly Bytes[]): Promise<number[]> {
-    const sizes: number[] = []
-    for (let at = 0; at < keys.length; at += BATCH) {
-      const replies = await node.sendAll(keys.slice(at, at + BATCH).map((key) => ['MEMORY', 'USAGE', key]), PATIENT_MS)
-      for (const reply of replies) sizes.push(reply.type === 'integer' ? Number(reply.value) : 0)
-    }
-    return sizes
-  }
-
   /** The keys that are too big, with their sizes. */
   async find(node: TribNode, slot: number, keys: readonly Bytes[]): Promise<BigKey[]> {
-    return this.bigOf(slot, keys, await this.sizes(node, keys))
+    return this.bigOf(slot, keys, await keySizes(node, keys))
   }
 
   /** The same as `find`, for sizes that are known already. */
   bigOf(slot: number, keys: readonly Bytes[], sizes: readonly number[]): BigKey[] {
     return keys.flatMap((key, i) => (sizes[i]! > this.limitBytes ? [{ key, slot, sizeBytes: sizes[i]!, stopMs: Math.round(sizes[i]! / BYTES_PER_MS) }] : []))
   }
+}
+
+/** Sizes of the keys by MEMORY USAGE, in their order. 0 if the server doesn't tell, as before 4.0. */
+export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<number[]> {
+  const sizes: number[] = []
+  for (let at = 0; at < keys.length; at += BATCH) {
+    const replies = await node.sendAll(keys.slice(at, at + BATCH).map((key) => ['MEMORY', 'USAGE', key]), PATIENT_MS)
+    for (const reply of replies) sizes.push(reply.type === 'integer' ? Number(reply.value) : 0)
+  }
+  return sizes
 }
 
 export function bigKeySentence({ key, slot, sizeBytes, stopMs }: BigKey, nodeName: string): string {

@@ -30,8 +30,8 @@ return deleted
  * Hands over a slot whose keys have been copied to its new owner: deletes the keys and opens the slot, but only if the source still has
  * exactly what was copied. A fingerprint shows that, so neither keys nor values have to be sent again.
  *
- * ARGV: slot, new owner, number of copied keys, a separator that no key or value contains, the fingerprint of the copies, and 'ends' if the
- * fingerprint includes expiry times. It may leave them out as long as no key of the node has an expiry.
+ * ARGV: slot, new owner, number of copied keys, the fingerprint of the copies, and 'ends' if the fingerprint includes expiry times.
+ * It may leave them out as long as no key of the node has an expiry.
  * Returns the number of deleted keys, nil if something has changed, or an error. After nil, or an error with NOTHING_DONE, nothing was
  * done.
  */
@@ -39,25 +39,18 @@ export const HAND_OVER_SAME_SCRIPT: Bytes = `
 ${EFFECTS_NEEDED}
 local count = tonumber(ARGV[3])
 local timeless = string.find(redis.call('INFO', 'keyspace'), 'expires=0', 1, true)
-if not timeless and ARGV[6] ~= 'ends' then return false end
+if not timeless and ARGV[5] ~= 'ends' then return false end
 local keys = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], count + 1)
 if #keys ~= count then return false end
-local separator, values, ends = ARGV[4], {}, {}
-for first = 1, count, 1000 do
-  local last = math.min(first + 999, count)
-  local texts = redis.call('MGET', unpack(keys, first, last))
-  local isText, joined = pcall(table.concat, texts, separator)
-  if not isText then
-    for i = 1, #texts do texts[i] = texts[i] or redis.call('DUMP', keys[first + i - 1]) or '' end
-    joined = table.concat(texts, separator)
-  end
-  values[#values + 1] = joined
+local values, ends = {}, {}
+for before = 0, count - 1, 1000 do
+  local texts = redis.call('MGET', unpack(keys, before + 1, math.min(before + 1000, count)))
+  for i = 1, #texts do values[before + i] = texts[i] or redis.call('DUMP', keys[before + i]) or '' end
 end
-if ARGV[6] == 'ends' then
+if ARGV[5] == 'ends' then
   for i = 1, count do ends[i] = timeless and '-1' or string.format('%.0f', redis.call('PEXPIRETIME', keys[i])) end
 end
-local parts = { separator, table.concat(keys, separator), table.concat(values, separator), table.concat(ends, separator) }
-if redis.sha1hex(table.concat(parts, separator .. separator)) ~= ARGV[5] then return false end
+if redis.sha1hex(cmsgpack.pack({ keys, values, ends })) ~= ARGV[4] then return false end
 ${DELETE_AND_OPEN}`
 
 /**

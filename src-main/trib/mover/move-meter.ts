@@ -31,6 +31,10 @@ export class MoveMeter {
     this.paceStart = { limit: throttle.keysPerSecond, keys: 0 }
   }
 
+  get isThrottled(): boolean {
+    return this.throttle.keysPerSecond !== undefined
+  }
+
   /** A meter that begins at 0, with the same throttle. */
   again(): MoveMeter {
     return new MoveMeter(this.onEvent, this.throttle)

@@ -1,3 +1,4 @@
+import { greatest } from '../../engine/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -5,16 +6,13 @@ import { countKeys } from './slot-commands.ts'
 import { SlotCopy, type CopyEnds } from './slot-copy.ts'
 import { SlotTextReader } from './slot-texts.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
+import { isCrowded, type SlotWithKeys, worthCopying } from './worth-copying.ts'
 
-/** How many slots are copied at a time: while the keys of one are read, those of another are written, and a third is handed over. */
-const LANES = 6
-/** Larger slots go by MIGRATE, in batches. Handing over a copied slot blocks its node while it checks all the keys once more. */
-const MOST_KEYS = 5000
-
-export interface SlotWithKeys {
-  readonly slot: number
-  readonly keyCount: number
-}
+/** While the keys of one slot are read, those of another are written, and a third is handed over. */
+const LEAST_LANES = 3
+/** Slots with few keys share writes and reads, which cost more than the keys do. */
+const MOST_LANES = 24
+const KEYS_UNDER_WAY = 6000
 
 /**
  * Whether slots of this source can be copied. Numbered databases go by MIGRATE, because a script sees only one of them.
@@ -34,6 +32,8 @@ export class SlotCopier {
   private readonly reader: SlotTextReader
   /** Scripts, DUMP or RESTORE are forbidden here or not understood, so only MIGRATE is left. */
   private isRefused = false
+  /** A try costs much, and the next crowded slot will have the same kind of keys and clients. */
+  private hasCrowdedFailed = false
 
   constructor(ends: CopyEnds, context: OperationContext) {
     this.ends = ends
@@ -47,12 +47,13 @@ export class SlotCopier {
    * @throws TribRefusal, ConnectFailure
    */
   async copy(slots: readonly SlotWithKeys[], opened: Set<number>): Promise<void> {
-    const fitting = slots.filter(({ keyCount }) => keyCount > 0 && keyCount <= MOST_KEYS)
+    const fitting = slots.filter(({ keyCount }) => keyCount > 0)
     if (fitting.length === 0 || this.isRefused || !(await canCopySlots(this.ends.source))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
     const there = await countKeys(this.ends.target, fitting.map(({ slot }) => slot))
-    const waiting = fitting.filter((_, i) => there[i] === 0)
-    const settled = await Promise.allSettled(Array.from({ length: LANES }, () => this.work(waiting, opened)))
+    const waiting = await worthCopying(this.ends.source, fitting.filter((_, i) => there[i] === 0))
+    const laneCount = Math.max(LEAST_LANES, Math.min(MOST_LANES, Math.floor(KEYS_UNDER_WAY / greatest(waiting.map(({ keyCount }) => keyCount)))))
+    const settled = await Promise.allSettled(Array.from({ length: laneCount }, () => this.work(waiting, opened)))
     const failed = settled.find((one) => one.status === 'rejected')
     if (failed !== undefined) throw failed.reason
   }
@@ -67,12 +68,15 @@ export class SlotCopier {
   }
 
   private async copySlot({ slot, keyCount }: SlotWithKeys, opened: Set<number>): Promise<void> {
+    // A crowded slot would pass a throttle in one burst.
+    if (isCrowded({ keyCount }) && (this.hasCrowdedFailed || this.context.meter.isThrottled)) return
     await this.context.meter.admit(keyCount)
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)
     if (outcome.isOpen) {
       opened.add(slot)
       this.context.meter.keysMoved(outcome.movedCount)
     } else if (outcome.why === 'not-taken' && isLastingRefusal(outcome.refusal)) throw refuseTarget(this.ends.target, outcome.refusal)
-    else if (outcome.why !== 'changing') this.isRefused = true
+    else if (outcome.why === 'refused' || outcome.why === 'not-taken') this.isRefused = true
+    else if (isCrowded({ keyCount })) this.hasCrowdedFailed = true
   }
 }

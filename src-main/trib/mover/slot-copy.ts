@@ -4,11 +4,12 @@ import { requestBytes } from '../../engine/resp/request-bytes.ts'
 import type { TribListener } from '../event.ts'
 import { dropCopies, dropOwnCopies, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
-import { type Fingerprint, fingerprintOf } from './fingerprint.ts'
+import { fingerprintOf } from './fingerprint.ts'
 import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, NOTHING_DONE, TTLS_CAME } from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
 import { countSelected, keysInSlots, PATIENT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
+import { isCrowded } from './worth-copying.ts'
 
 /** How many times to try a slot in which clients keep changing keys. Keys that changed are left out of the next try. */
 const ROUNDS = 4
@@ -39,7 +40,7 @@ interface Written {
  */
 export type CopyOutcome =
   | { readonly isOpen: true; readonly movedCount: number }
-  | { readonly isOpen: false; readonly why: 'changing' | 'refused' }
+  | { readonly isOpen: false; readonly why: 'changing' | 'crowded' | 'refused' }
   | { readonly isOpen: false; readonly why: 'not-taken'; readonly refusal: Bytes }
 
 /**
@@ -66,6 +67,8 @@ export class SlotCopy {
   async run(keyCount: number, reader: SlotTextReader): Promise<CopyOutcome> {
     const texts = await reader.read(this.slot, keyCount + MORE_KEYS)
     if (texts !== undefined) return this.copyTexts(texts)
+    // Expiry times and other types cost the hand-over a call for each key, and the node would stand still too long.
+    if (isCrowded({ keyCount })) return { isOpen: false, why: 'crowded' }
     const [keys = []] = await keysInSlots(this.ends.source, [this.slot], [keyCount + MORE_KEYS])
     if (!(await this.read(keys))) return { isOpen: false, why: 'refused' }
     const refusal = await this.learn(await this.write(restoreRequest(this.copies), this.copies.size))
@@ -172,8 +175,8 @@ export class SlotCopy {
     for (const key of [...this.copies.keys()]) if (!there.has(key)) this.copies.delete(key)
   }
 
-  private handOverSame({ separator, digest }: Fingerprint, keyCount: number, keys: () => Iterable<Bytes>): Promise<RespValue> {
-    return this.evaluate([HAND_OVER_SAME_SCRIPT, '0', String(this.slot), this.ends.targetId, String(keyCount), separator, digest, this.hasTtls ? 'ends' : ''], keys)
+  private handOverSame(fingerprint: Bytes, keyCount: number, keys: () => Iterable<Bytes>): Promise<RespValue> {
+    return this.evaluate([HAND_OVER_SAME_SCRIPT, '0', String(this.slot), this.ends.targetId, String(keyCount), fingerprint, this.hasTtls ? 'ends' : ''], keys)
   }
 
   private async handOver(): Promise<RespValue> {

@@ -8,7 +8,7 @@ import { rangesOf } from '../plan/slot-ranges.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
-import { BigKeyWatch, refuseBigKeys } from './big-keys.ts'
+import { BigKeyWatch, keySizes, refuseBigKeys } from './big-keys.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
 import { tellNewOwner, tellOthers } from './hand-over.ts'
@@ -18,11 +18,10 @@ import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
 import { countKeys, countSelected, keysInSlots, setSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
 import { tryTarget } from './target-probe.ts'
+import { MOST_COPIED_BYTES } from './worth-copying.ts'
 
 /** How many keys of one slot are fetched at once. */
 const FETCH_KEYS = 4000
-/** Slots with more bytes than this go by MIGRATE. If they were copied, all their values would be in our memory and in the nodes' buffers. */
-const MOST_COPIED_BYTES = 4_000_000
 
 /** Reasons for which a move ends although each node has said what became of all keys. Then there is nothing to clear up. */
 const ANSWERED: readonly TribRefusalCode[] = ['CANCELLED', 'BIG_KEYS', 'BUSY_KEYS', 'TARGET_REFUSES']
@@ -216,7 +215,7 @@ export class SlotMover {
       for (const [i, slot] of slots.entries()) {
         if (counts[i] === 0) continue
         const [keys = []] = await keysInSlots(source, [slot], [counts[i]! + 16])
-        const sizes = await this.watch.sizes(source, keys)
+        const sizes = await keySizes(source, keys)
         const big = this.watch.bigOf(slot, keys, sizes)
         if (big.length > 0 && !this.context.settings.moveBigKeys) throw refuseBigKeys(big, source.name)
         if (sizes.reduce((sum, size) => sum + size, 0) > MOST_COPIED_BYTES) large.add(slot)

@@ -1,9 +1,8 @@
-import { createHash } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { requestBytes } from '../../engine/resp/request-bytes.ts'
 import type { TribNode } from '../trib-node.ts'
-import { drawSeparator, type Fingerprint } from './fingerprint.ts'
+import { fingerprint } from './fingerprint.ts'
 import type { KeyCopy } from './restore-request.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 import { beginString, endString, put, putPart } from './wire-bytes.ts'
@@ -115,16 +114,8 @@ export class SlotTexts {
   }
 
   /** The same fingerprint as `fingerprintOf` makes of the copies. */
-  fingerprint(separator: Bytes = drawSeparator()): Fingerprint {
-    const { keys, values } = this
-    const out = Buffer.allocUnsafe(keys.raw.length + values.raw.length + (2 * this.count + 5) * separator.length)
-    let at = put(out, put(out, 0, separator), separator)
-    for (const { raw, bounds } of [keys, values]) {
-      for (let i = 0; i < bounds.length; i += 2) at = putPart(out, put(out, at, separator), raw, bounds[i]!, bounds[i + 1]!)
-      at = put(out, at, separator)
-    }
-    at = put(out, at, separator)
-    return { separator, digest: createHash('sha1').update(out.subarray(0, at)).digest('hex') }
+  fingerprint(): Bytes {
+    return fingerprint(this.keys, this.values, [])
   }
 
   /** Makes a string of each after all, for events that name the keys and for slots in which something has changed. */

@@ -1,7 +1,7 @@
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { BigKey } from '../event.ts'
-import { BigKeyWatch } from '../mover/big-keys.ts'
+import { BigKeyWatch, keySizes } from '../mover/big-keys.ts'
 import { offeredDialects } from '../mover/atomic/offered-dialect.ts'
 import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'
@@ -43,7 +43,7 @@ export async function surveyMove(move: SlotMove, source: TribNode): Promise<Move
   const sample = await sampleKeys(move, counts, source)
   const watch = await BigKeyWatch.of(source)
   const { bigKeys, isComplete } = watch.isNeeded ? await searchBigKeys(move, counts, source, watch) : { bigKeys: [], isComplete: true }
-  const sizes = await watch.sizes(source, sample)
+  const sizes = await keySizes(source, sample)
   const bytesPerKey = mean(sizes)
   const bigBytes = bigKeys.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
   const sizeBytes = Math.max(bigBytes, Math.round(bytesPerKey * keyCount))

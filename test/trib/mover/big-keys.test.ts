@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { BigKeyWatch, bigKeySentence } from '../../../src-main/trib/mover/big-keys.ts'
+import { BigKeyWatch, bigKeySentence, keySizes } from '../../../src-main/trib/mover/big-keys.ts'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed, type Reply } from './model/reply.ts'
@@ -42,7 +42,7 @@ describe('big keys', () => {
     const cluster = ModelCluster.start([1])
     cluster.source.when(/MEMORY/, () => failed('ERR unknown command'), 2)
     const node = await cluster.node(cluster.source)
-    expect(await (await BigKeyWatch.of(node)).sizes(node, ['a', 'b'])).toEqual([0, 0])
+    expect(await keySizes(node, ['a', 'b'])).toEqual([0, 0])
   })
 
   it('are told of with what they cost', () => {
@@ -55,8 +55,8 @@ describe('big keys', () => {
 it('sizes are asked for 500 keys at a time, so that clients get their turn', async () => {
   const cluster = ModelCluster.start([1])
   const node = await cluster.node(cluster.source)
-  const [bigKeys, writes] = [await BigKeyWatch.of(node), [] as unknown[]]
+  const writes: unknown[] = []
   node.tellSent((_, commands) => writes.push(commands))
-  await bigKeys.sizes(node, Array.from({ length: 1000 }, (_, i) => String(i)))
+  await keySizes(node, Array.from({ length: 1000 }, (_, i) => String(i)))
   expect(writes).toMatchObject([{ length: 500 }, { length: 500 }])
 })

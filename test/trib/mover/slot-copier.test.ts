@@ -5,7 +5,7 @@ import { canCopySlots, SlotCopier } from '../../../src-main/trib/mover/slot-copi
 import { DataCluster } from './data/data-cluster.ts'
 import type { DataServer } from './data/data-server.ts'
 import { writeTexts } from './data/people.ts'
-import { array, failed } from './data/replies.ts'
+import { array, failed, integer } from './data/replies.ts'
 
 /** More than are copied at the same time. */
 const TAGS = Array.from({ length: 30 }, (_, i) => `user:${i}`)
@@ -28,8 +28,8 @@ beforeEach(() => {
   for (const slot of SLOTS) target.importing.set(slot, source.nodeId)
 })
 
-async function copier(): Promise<SlotCopier> {
-  const meter = { admit: async (count: number) => metered.admitted.push(count), keysMoved: (count: number) => metered.moved.push(count) }
+async function copier(isThrottled = false): Promise<SlotCopier> {
+  const meter = { isThrottled, admit: async (count: number) => metered.admitted.push(count), keysMoved: (count: number) => metered.moved.push(count) }
   const ends = { ...(await cluster.ends()), clockDifferenceMs: 0, onEvent: () => undefined, onUnanswered: () => undefined }
   return new SlotCopier(ends, cluster.context({ meter: meter as unknown as MoveMeter }))
 }
@@ -49,7 +49,7 @@ describe('slots are copied', () => {
   it('but for empty ones, those with very many keys, and those of which the target has some', async () => {
     const [empty, full, large, busy] = SLOTS as [number, number, number, number]
     target.run('SET', `{${TAGS[3]}}:of the target`, '1')
-    await copy([{ slot: empty, keyCount: 0 }, { slot: full, keyCount: 5000 }, { slot: large, keyCount: 5001 }, { slot: busy, keyCount: KEYS }])
+    await copy([{ slot: empty, keyCount: 0 }, { slot: full, keyCount: 5000 }, { slot: large, keyCount: 25_001 }, { slot: busy, keyCount: KEYS }])
     expect([...opened]).toEqual([full])
     expect([...source.migrating.keys()]).toEqual([full])
     expect(target.keysIn(busy)).toHaveLength(1)
@@ -68,6 +68,38 @@ describe('slots are copied', () => {
     await copy(SLOTS.map((slot) => ({ slot, keyCount: slot === busy ? keys.length : KEYS })))
     expect(opened).toEqual(new Set(SLOTS.slice(1)))
     expect([source.keysIn(busy).length, target.keysIn(busy).length]).toEqual([keys.length, 0])
+  })
+})
+
+it.each([[3, 24], [1000, 6], [5000, 3]])('of slots with %i keys, %i are under way at a time', async (keyCount, laneCount) => {
+  let begunCount = 0
+  source.when(/^EVAL/, () => void (begunCount = metered.admitted.length))
+  await copy(withCount(keyCount))
+  expect(begunCount).toBe(laneCount)
+})
+
+describe('crowded slots', () => {
+  const CROWD = 6000
+  const [ordinary] = SLOTS.slice(-1) as [number]
+  const slots = SLOTS.map((slot) => ({ slot, keyCount: slot === ordinary ? KEYS : CROWD }))
+  beforeEach(() => source.when(/^MEMORY USAGE/, () => integer(60), Infinity))
+
+  it('are copied if they hold short strings', async () => {
+    await copy(slots)
+    expect(opened).toEqual(new Set(SLOTS))
+  })
+
+  it('are not copied under a throttle', async () => {
+    await (await copier(true)).copy(slots, opened)
+    expect([[...opened], metered.admitted]).toEqual([[ordinary], [KEYS]])
+  })
+
+  it('are not copied where keys expire, and not tried again; other slots still are', async () => {
+    source.run('EXPIRE', source.keysIn(ordinary)[0]!, '100')
+    const one = await copier()
+    await one.copy(slots.slice(0, -1), opened)
+    await one.copy(slots, opened)
+    expect([[...opened], metered.admitted, target.db.size]).toEqual([[ordinary], [CROWD, CROWD, CROWD, KEYS], KEYS])
   })
 })
 

@@ -13,7 +13,7 @@ describe('the keys of a slot as they came over the wire', () => {
     const copies = texts.copies()
     expect([...copies].map(([key, { bytes }]) => [key, bytes])).toEqual(KEYS.map((key, i) => [key, VALUES[i]]))
     expect(texts.restoreRequest().equals(restoreRequest(copies))).toBe(true)
-    expect(texts.fingerprint('||')).toEqual(fingerprintOf(copies, false, '||'))
+    expect(texts.fingerprint()).toEqual(fingerprintOf(copies, false))
   })
 
   it.each([
@@ -27,7 +27,6 @@ describe('the keys of a slot as they came over the wire', () => {
 it.each([['long names', 'k'.repeat(500), ''], ['long values', '', 'v'.repeat(500)], ['next to nothing', '', '']])('nothing is cut off where keys have %s', (_, name, value) => {
   const keys = [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => name + letter)
   const texts = new SlotTexts(bulksOf(reply(...keys))!, bulksOf(reply(...keys.map(() => value)))!)
-  const separator = '|'.repeat(100)
   expect(texts.restoreRequest().equals(restoreRequest(texts.copies()))).toBe(true)
-  expect(texts.fingerprint(separator)).toEqual(fingerprintOf(texts.copies(), false, separator))
+  expect(texts.fingerprint()).toEqual(fingerprintOf(texts.copies(), false))
 })

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { fingerprint } from '../../../../src-main/trib/mover/fingerprint.ts'
 import { HAND_OVER_SAME_SCRIPT, NOTHING_DONE } from '../../../../src-main/trib/mover/hand-over-script.ts'
 import { ModelSlots } from './model-slots.ts'
 import { payloadOf, textOf } from './payload.ts'
@@ -201,12 +202,11 @@ export class ModelServer {
   }
 
   /** What the first script does, of which the second is but the careful form. */
-  private handOver([script, , slot, owner, count, separator, digest]: string[], session: Session): Reply {
+  private handOver([script, , slot, owner, count, digest]: string[], session: Session): Reply {
     if (script !== HAND_OVER_SAME_SCRIPT) return failed(`ERR ${NOTHING_DONE} this script is not known here`)
     const keys = this.keysIn(Number(slot), session.database)
     const values = keys.map((key) => this.keys(session.database).get(key)!)
-    const text = [separator!, keys.join(separator), values.join(separator), ''].join(separator! + separator!)
-    if (keys.length !== Number(count) || sha1(text) !== digest) return null
+    if (keys.length !== Number(count) || fingerprint(keys, values, []) !== digest) return null
     this.slots.set(Number(slot), ['MIGRATING', owner!], keys.length)
     return keys.filter((key) => this.keys(session.database).delete(key)).length
   }

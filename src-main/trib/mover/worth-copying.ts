@@ -1,0 +1,53 @@
+import type { TribNode } from '../trib-node.ts'
+import { keySizes } from './big-keys.ts'
+import { keysInSlots } from './slot-commands.ts'
+
+export interface SlotWithKeys {
+  readonly slot: number
+  readonly keyCount: number
+}
+
+/** All values of a copied slot are in our memory and in the nodes' buffers at once. */
+export const MOST_COPIED_BYTES = 4_000_000
+/** Handing over a copied slot blocks its node while it checks all the keys once more: some 50 ms for this many short strings. */
+const MOST_KEYS = 25_000
+const CROWDED_KEYS = 5000
+/** A copy is read twice and passes through this process. Above this size that costs more than MIGRATE's waiting does. */
+const MOST_KEY_BYTES = 600
+/** Fewer keys than this move in a moment either way. */
+const SAMPLED_FROM_KEYS = 2000
+const SAMPLE_KEYS = 32
+
+export function isCrowded({ keyCount }: Pick<SlotWithKeys, 'keyCount'>): boolean {
+  return keyCount > CROWDED_KEYS
+}
+
+/**
+ * The slots that move faster as copies than by MIGRATE, judged by the sizes of some of their keys.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function worthCopying(source: TribNode, slots: readonly SlotWithKeys[]): Promise<SlotWithKeys[]> {
+  const ordinary = slots.filter((one) => !isCrowded(one))
+  const worth = (await haveLargeValues(source, ordinary)) ? [] : ordinary
+  for (const crowded of slots.filter(isCrowded)) if (await isSmallEnough(source, crowded)) worth.push(crowded)
+  return worth
+}
+
+async function haveLargeValues(source: TribNode, slots: readonly SlotWithKeys[]): Promise<boolean> {
+  if (slots.reduce((sum, { keyCount }) => sum + keyCount, 0) < SAMPLED_FROM_KEYS) return false
+  const sizes = await sampleSizes(source, slots.slice(0, SAMPLE_KEYS))
+  return sizes.filter((size) => size > MOST_KEY_BYTES).length > sizes.length / 2
+}
+
+/** A server that doesn't tell sizes says 0, and then the slot may be of any size. */
+async function isSmallEnough(source: TribNode, crowded: SlotWithKeys): Promise<boolean> {
+  if (crowded.keyCount > MOST_KEYS) return false
+  const sizes = await sampleSizes(source, [crowded])
+  const slotBytes = (sizes.reduce((sum, size) => sum + size, 0) / sizes.length) * crowded.keyCount
+  return slotBytes > 0 && slotBytes <= MOST_COPIED_BYTES
+}
+
+async function sampleSizes(source: TribNode, slots: readonly SlotWithKeys[]): Promise<number[]> {
+  const keys = await keysInSlots(source, slots.map(({ slot }) => slot), slots.map(() => Math.ceil(SAMPLE_KEYS / slots.length)))
+  return keySizes(source, keys.flat())
+}
