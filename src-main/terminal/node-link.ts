@@ -3,6 +3,7 @@ import type { Bytes } from '../engine/bytes.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
 import type { ClientAccess } from '../explorer/cluster-client.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
+import { NetworkPath } from '../explorer/connect/network-path.ts'
 import { authCommand, credentialsOf } from '../explorer/credentials.ts'
 import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
@@ -71,8 +72,10 @@ export class NodeLink implements TerminalLink {
 
   /** Opens a separate connection for this one command. */
   async sendBeside(address: NodeAddress, args: readonly Bytes[], timeoutMs: number): Promise<RespValue> {
-    const { tls, connectTimeoutMs, credentials } = this.options
-    const connection = await NodeConnection.open({ address, credentials, tls, connectTimeoutMs })
+    const { seed, credentials, tls, connectTimeoutMs, followForeignHosts } = this.access
+    const path = new NetworkPath({ seeds: [this.options.address, seed], tls, trustsAnnounced: followForeignHosts })
+    if (path.isForeign(address)) throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
+    const connection = await NodeConnection.open({ address, credentials, path, connectTimeoutMs })
     try {
       return await connection.send(args, timeoutMs)
     } finally {

@@ -53,6 +53,22 @@ describe('a line to one node', () => {
     expect(await link.explainError()).toEqual([])
   })
 
+  it('takes the password to no machine that only a local server named, unless that is allowed', async () => {
+    const elsewhere = { host: 'elsewhere.invalid', port: 2 }
+    const local = { address: { host: '127.0.0.1', port: 1 }, credentials: { password: 'x' } }
+    await expect(linkTo(local).sendBeside(elsewhere, ['PING'], 1000)).rejects.toMatchObject({ reason: 'foreign' })
+    expect(nodes.heard).toEqual([])
+    expect(await linkTo({ ...local, followForeignHosts: true }).sendBeside(elsewhere, ['PING'], 1000)).toEqual(bulk('2'))
+  })
+
+  it('logs in at other nodes with the password that was typed', async () => {
+    const link = linkTo()
+    await link.open(0)
+    await link.send(['AUTH', 'typed'])
+    await link.sendBeside(nodeAt(2), ['PING'], 1000)
+    expect(nodes.heard).toEqual(['1 AUTH typed', '2 AUTH typed', '2 PING'])
+  })
+
   it('asks another node beside it over a connection that lives as long', async () => {
     const link = linkTo({ credentials: { password: 'x' } })
     await link.open(0)
