@@ -122,7 +122,7 @@ describe.skipIf(process.platform !== 'linux').each(cases)('Slotscope installed f
 
   it('serves programs with startSandbox(), also those with require', () => {
     writeFileSync(join(folder, 'program.js'), PROGRAM)
-    expect(run('node', 'program.js')).toBe('stopped running running running running running\n')
+    for (const args of [['program.js'], ['--input-type=module', '-e', PROGRAM]]) expect(run('node', ...args)).toBe('stopped running running running running running\n')
     writeFileSync(join(folder, 'program.cjs'), "console.log(process.version, typeof require('slotscope').startSandbox)")
     expect(run('node', '--no-warnings', 'program.cjs')).toMatch(new RegExp(`^v${major}\\..* function\n$`))
   })

@@ -25,7 +25,9 @@ export class NodeThread {
 
   constructor(entry: string, onEnd: NodeEndListener) {
     this.#onEnd = onEnd
-    this.#worker = new Worker(entry, { name: 'slotscope-nodes', env: process.env, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB } })
+    // A thread inherits Node's flags, and with this one of `node -e` it refuses to run a file.
+    const flags = process.execArgv.some((flag) => flag.startsWith('--input-type')) ? { execArgv: [] } : {}
+    this.#worker = new Worker(entry, { ...flags, name: 'slotscope-nodes', env: process.env, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB } })
     this.#worker.on('message', (report: WorkerReport) => this.#onReport(report))
     this.#worker.on('error', (failure) => this.#fail(failure.message))
     this.#worker.on('exit', (code) => this.#fail(`its thread ended with code ${code}`))
