@@ -51,6 +51,8 @@ function optionsFor(drawn: readonly Passage[]): Options {
     // What is worked out once, when a module is loaded, would need all tests anew for each change.
     ignoreStatic: true,
     concurrency: workers,
+    // A test that never ends counts as one that noticed, so a busy machine must not be enough for that.
+    timeoutFactor: 5,
     timeoutMS: 10_000,
     // The first run, without a change, may come while the machine is busy.
     dryRunTimeoutMinutes: 60,
