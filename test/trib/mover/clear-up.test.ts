@@ -96,6 +96,13 @@ describe('while a node does not answer', () => {
     expect(performance.now()).toBe(startedAt)
   })
 
+  it('a cluster that is down for a moment is cleared up after it', async () => {
+    leaveHalfWay()
+    target.clusterState = 'fail'
+    await clear({ onEvent: () => void (target.clusterState = 'ok') })
+    expect(counts(source)).toEqual([6, 4, 1])
+  })
+
   it.each(['source', 'target'] as const)('about keys, as the %s thinks the cluster down, it is not asked for any', async (end) => {
     leaveHalfWay()
     cluster[end].clusterState = 'fail'

@@ -95,6 +95,16 @@ describe('a target whose memory is full', () => {
     cluster.target.when(/RESTORE-ASKING slotscope:probe/, () => FULL)
     expect(await cluster.refusal(SLOTS, BY_MIGRATE)).toMatchObject(REFUSAL)
     expect(slotsOf(cluster)).toEqual({ atSource: SLOTS, atTarget: [], open: [2] })
+    expect([...cluster.target.slots.importing.keys()]).toEqual([2])
+  })
+
+  it('is not tried with a key if the keys that were counted have expired since', async () => {
+    const cluster = start()
+    cluster.fill([2])
+    cluster.target.when(/SETSLOT 3 IMPORTING/, () => void cluster.source.keys().clear())
+    await cluster.move(SLOTS, BY_MIGRATE)
+    expect(cluster.source.heardOf(/^DUMP/)).toEqual([])
+    expect(slotsOf(cluster)).toEqual({ atSource: [], atTarget: SLOTS, open: [] })
   })
 
   it('is given the slots that it has got whole, and no others', async () => {
