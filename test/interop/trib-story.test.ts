@@ -62,8 +62,10 @@ for (const kind of KINDS) {
     it('drains it into the others in equal parts', async () => {
       const stdout = await succeed('rebalance', '--weight', `${idOf(6)}=0`, cluster.address(0))
       expect([...stdout.matchAll(/^Moving (\d+) slots/gm)].map((match) => match[1]).sort()).toEqual(['1365', '1365', '1366'])
-      // A replica of Valkey 8.1 whose primary gives its last slot away may stand still for 5 s, and be held for failed.
-      await until('every node is well', async () => !(await cluster.nodes[0]!.text('cluster', 'nodes')).includes('fail'), 20_000)
+      // A replica of Valkey 8.1 whose primary gives its last slot away may stand still for 5 s. The others take it for failed only after 3 s of that.
+      const follows = new RegExp(`master_port:(${[0, 1, 2].map((index) => cluster.nodes[index]!.port).join('|')})\\s+master_link_status:up`)
+      await until('its replica follows another primary', async () => follows.test(await cluster.nodes[7]!.text('info', 'replication')), 60_000)
+      for (const node of cluster.nodes) await until('every node is well', async () => !(await node.text('cluster', 'nodes')).includes('fail'))
     })
 
     it('removes it and its replica, and the cluster is whole', async () => {
