@@ -1,6 +1,9 @@
-import type { Cluster } from 'ioredis'
-
 type Word = string | number
+
+/** A cluster client, or one server. */
+interface Client {
+  call(name: string, ...args: Word[]): Promise<unknown>
+}
 
 /** A value of one type: how it is written, and how it is asked for so that every server answers the same. */
 interface Sample {
@@ -27,18 +30,18 @@ function isMortal(i: number): boolean {
 }
 
 /** Writes a value of each type in turn; every fifth key lives for a day. */
-export async function writeSamples(client: Cluster, keys: readonly string[]): Promise<void> {
+export async function writeSamples(client: Client, keys: readonly string[]): Promise<void> {
   await inBatches(keys, async (key, i) => {
     await client.call(...SAMPLES[i % SAMPLES.length]!.write(key, i))
-    if (isMortal(i)) await client.pexpire(key, DAY_MS)
+    if (isMortal(i)) await client.call('pexpire', key, DAY_MS)
   })
 }
 
 /** Names the keys whose value or expiry is not what `writeSamples` gave them, and what is there. */
-export async function wrongSamples(client: Cluster, keys: readonly string[]): Promise<string[]> {
+export async function wrongSamples(client: Client, keys: readonly string[]): Promise<string[]> {
   const faults = await inBatches(keys, async (key, i) => {
     const { read, expected } = SAMPLES[i % SAMPLES.length]!
-    const [value, leftMs] = await Promise.all([client.call(...read(key, i)), client.pttl(key)])
+    const [value, leftMs] = await Promise.all([client.call(...read(key, i)), client.call('pttl', key).then(Number)])
     const isExpiryRight = isMortal(i) ? leftMs > DAY_MS / 2 && leftMs <= DAY_MS : leftMs === -1
     return isExpiryRight && JSON.stringify(value) === JSON.stringify(expected(i)) ? [] : [`${key}: ${JSON.stringify(value)}, ${leftMs} ms left`]
   })

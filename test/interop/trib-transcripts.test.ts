@@ -41,6 +41,13 @@ for (const { tool, situations } of TOOLS) {
       }, 60_000)
     }
 
+    it('has every subcommand and option of their help in its own', () => {
+      const { recorded, ours } = new Golden(tool, '00-help')
+      const theirs = recorded.flatMap((line) => /^ +([a-z-]+)/.exec(line)?.[1] ?? [])
+      expect(theirs.length).toBeGreaterThan(25)
+      expect(ours.flatMap((line) => line.split(/[ ,]+/))).toEqual(expect.arrayContaining(theirs))
+    })
+
     it.skipIf(isRenewing)('differs from them only where it says why', () => {
       const undocumented = situations.flatMap(({ name }) => new Golden(tool, name).differences.filter((line) => reasonFor(`${tool}/${name}`, line) === undefined).map((line) => `${name}: ${line}`))
       expect(undocumented).toEqual([])

@@ -49,8 +49,8 @@ export class CrashLab {
   }
 
   /** Keys whose value or expiry is another than in the beginning. */
-  wrongKeys(): Promise<string[]> {
-    return this.withClient((client) => wrongSamples(client, KEY_NAMES))
+  wrongKeys(keys = KEY_NAMES): Promise<string[]> {
+    return this.withClient((client) => wrongSamples(client, keys))
   }
 
   private async withClient<T>(act: (client: Cluster) => Promise<T>): Promise<T> {

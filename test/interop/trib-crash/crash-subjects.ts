@@ -1,9 +1,11 @@
 import { expect } from 'vitest'
 import { uncoverSlots } from '../../support/uncover-slots.ts'
+import { writeSamples, wrongSamples } from '../sample-data.ts'
 import { type CrashLab, KEYS } from './crash-lab.ts'
 import type { CrashSubject } from './crash-subject.ts'
 
-const IMPORTED = 12
+const IMPORTED_KEYS = Array.from({ length: 12 }, (_, i) => `imp:${i}`)
+const IMPORTED = IMPORTED_KEYS.length
 
 /** Slots 0 to 3 have all their keys at this node. */
 async function holdsKeys(lab: CrashLab, index: number): Promise<boolean> {
@@ -80,11 +82,18 @@ const delNode: CrashSubject = {
   expectDone: (lab) => expectMember(lab, false),
 }
 
+/** fix is one operation for each finding, so resume and rollback may leave other findings. Another run must repair those. */
+async function expectRepairable(lab: CrashLab): Promise<void> {
+  await lab.expectKeys()
+  await lab.succeed('fix', '--yes', lab.seed)
+  await lab.expectWhole()
+  expect(await lab.wrongKeys()).toEqual([])
+}
+
 /** One slot half moved, one astray, one that nobody serves; keys in all of them. */
 const fix: CrashSubject = {
   name: 'fix',
   async prepare(lab) {
-    await lab.succeed('fix', '--yes', lab.seed)
     await lab.gatherLowSlots()
     const [source, target] = [lab.cluster.nodes[0]!, lab.cluster.nodes[1]!]
     for (const slot of [0, 1]) {
@@ -99,9 +108,8 @@ const fix: CrashSubject = {
   },
   uncounted: 'COUNTKEYSINSLOT',
   argv: (lab) => ['fix', '--yes', lab.seed],
-  // fix is several operations, one for each finding: taking one back leaves the others' repairs, so what counts is the keys.
-  expectBefore: (lab) => lab.expectKeys(),
-  expectDone: (lab) => lab.expectKeys(),
+  expectBefore: expectRepairable,
+  expectDone: expectRepairable,
 }
 
 async function importedCounts(lab: CrashLab): Promise<{ here: number; there: number }> {
@@ -114,16 +122,19 @@ const importing: CrashSubject = {
   name: 'import',
   async prepare(lab) {
     for (const node of lab.cluster.nodes.slice(0, 3)) for (const key of (await node.call('keys', 'imp:*')) as string[]) await node.call('del', key)
-    for (let i = 0; i < IMPORTED; i++) await lab.standalone.call('set', `imp:${i}`, `value-${i}`)
+    await lab.standalone.call('flushall')
+    await writeSamples(lab.standalone, IMPORTED_KEYS)
   },
   argv: (lab) => ['import', '--yes', '--from', `127.0.0.1:${lab.standalone.port}`, lab.seed],
   async expectBefore(lab) {
     expect(await importedCounts(lab)).toEqual({ here: 0, there: IMPORTED })
+    expect(await wrongSamples(lab.standalone, IMPORTED_KEYS)).toEqual([])
     await lab.expectWhole()
   },
   async expectDone(lab) {
     expect(await importedCounts(lab)).toEqual({ here: IMPORTED, there: 0 })
     await lab.expectWhole()
+    expect(await lab.wrongKeys(IMPORTED_KEYS)).toEqual([])
   },
 }
 
@@ -141,5 +152,4 @@ const create: CrashSubject = {
   },
 }
 
-/** `fix` last: killed between two of its repairs it leaves the next fault as it was. */
 export const CRASH_SUBJECTS: readonly CrashSubject[] = [create, reshard, rebalance, addNode, delNode, importing, fix]

@@ -8,8 +8,8 @@ export interface DocumentedDifference {
 }
 
 export const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
-  { reason: 'One help for both spellings, and for what only ours does; asking for help is no failure.', where: /00-help$/, lines: [/./] },
-  { reason: 'A cluster of one or two masters is made if its user wants one, after a warning, as valkey-cli 8 does.', where: /01-create-too-few$/, lines: [/./] },
+  { reason: 'One help for both spellings, and for what only ours does; asking for help is no failure.', where: /00-help$/, lines: [/^[-+] {2}/, /^[-+](Usage: |Cluster Manager |For check, )/, /^\+(Options of |Common options|Where one )/, /^-exit 1$/, /^\+exit 0$/] },
+  { reason: 'A cluster of one or two masters is made if its user wants one, after a warning, as valkey-cli 8 does.', where: /01-create-too-few$/, lines: [/^-\*\*\* /, /^\+(>>> |Using 2 masters|<node [01]>$|Adding replica |\[WARNING\] |[MS]: | {3}(slots:|replicates )|Can I set |\*\*\* Aborting)/] },
   { reason: 'Creation is announced as redis-trib.rb does.', where: /redis-cli\/0[12]/, lines: [/^\+>>> Creating cluster$/, /^-Master\[\d\] -> Slots/, /^\+Using 3 masters:$/, /^\+<node [012]>$/] },
   { reason: 'Replicas that share a host with their primary are swapped by chance in redis-trib.rb; here they stay where they were allocated.', where: /trib-rb\/02-create$/, lines: [/^[-+] {3}replicates <id \d>$/, /^[-+]S: <id \d> <node \d>$/] },
   { reason: 'A plan that is declined is said to be, and the exit code tells it.', where: /01b-create-decline$/, lines: [/^-exit 0$/, /^\+exit 1$/, /^\+\*\*\* Aborting\.\.\.$/] },
@@ -36,7 +36,8 @@ export const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
   { reason: 'What may be done about keys that were in the cluster before is said.', where: /17-import-copy$/, lines: [/^\+ {6}Keys that are in the cluster already stay/] },
   { reason: 'An import that left keys behind has failed.', where: /trib-rb\/17-import-copy$/, lines: [/^-exit 0$/, /^\+exit 1$/] },
   { reason: 'What redis-cli answered to DEL before the import is not looked at.', where: /trib-rb\/17b2-import-move$/, lines: [/^-0$/] },
-  { reason: 'A backup holds payloads of DUMP in place of RDB files: no right to replicate is needed, and restore brings them into any layout.', where: /redis-cli\/18b?-backup/, lines: [/./] },
+  { reason: 'A backup holds payloads of DUMP in place of RDB files: no right to replicate is needed, and restore brings them into any layout.', where: /redis-cli\/18-backup$/, lines: [/^->>> Node <node \d> -> Saving RDB/, /^-(SYNC sent to master|Transfer finished)/, /^\+>>> Node <node \d> -> Saving keys/, /^\+\d+ keys written to /, /^[-+]\[OK\] Backup created into: /] },
+  { reason: 'The recording has a long listing and the text of nodes.json; ours names the files.', where: /18b-backup-files$/, lines: [/^-(total |[d-]rw|[[\] ])/, /^\+(keys-.*\.jsonl|nodes\.json)$/] },
   { reason: 'Who is not reachable is named with its id, in check and before every repair.', where: /redis-cli\/20/, lines: [/^-Could not connect to Redis at/, /^\+\[ERR\] Node <node \d> \(<id \d>\) is marked as failed \(FAIL\)\.$/] },
   { reason: 'The warning is the same in two lines.', where: /20b-fix-dead-refused$/, lines: [/^[-+]\*\*\* Fixing slots coverage with 1 unreachable masters is dangerous/, /^\+ {4}This can cause data loss/] },
   { reason: 'check exits with 1 as long as it finds something: failed nodes, open or uncovered slots.', where: /20d-check$|trib-rb\/.*check$/, lines: [/^-exit 0$/, /^\+exit 1$/] },
