@@ -3,10 +3,11 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../explorer/small-cluster.ts'
 import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
-import { isMissing, onPath } from '../support/program.ts'
+import { isMissing, onPath, tellSkipped } from '../support/program.ts'
 import { type ServerKind, startNodes, stopNodes, type TestNode } from '../support/redis-nodes.ts'
 import { until } from '../support/until.ts'
 import { seriousFindings } from './accessible.ts'
+import { differenceFromKept, hasPicturesFont, PICTURES_FONT } from './kept-pictures.ts'
 import { openSlot, showDock, startSandbox, type, Workbench } from './workbench.ts'
 
 const LOCALES = ['en-US', 'zh-CN'] as const
@@ -19,18 +20,20 @@ const SHOTS = [
   { size: LARGE, colorScheme: 'dark', isChecked: true },
   { size: LARGE, colorScheme: 'light', isChecked: false },
 ] as const
-/** All pictures take minutes, and only people can judge them: the machine looks at what axe does. */
+/** All pictures take minutes, so the machine looks at two of each view. */
 const ARE_ALL_WANTED = process.env.SLOTSCOPE_PICTURES !== undefined
 const KIND: ServerKind = onPath('redis-server') === undefined ? 'slotscope' : 'redis-server'
 const ENOUGH_MS = 900_000
 
-/** Every view: an accessibility check for the machine, and a picture in every look for people, where they ask for it. */
+/** Every view is checked by axe and compared with its kept picture. People who ask for it get a picture in every look. */
 describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () => {
   let workbench: Workbench
   let nodes: TestNode[] = []
   let alone: TestNode[] = []
+  const isCompared = hasPicturesFont()
 
   beforeAll(async () => {
+    if (!isCompared) tellSkipped(PICTURES_FONT, 'comparison with the kept pictures')
     nodes = await startCluster(KIND, 3, 1)
     alone = await startNodes(KIND, 1, ['--save', ''])
     await alone[0]!.call('set', 'key:test:2', 'alone')
@@ -101,6 +104,8 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
     const { page, picture, done } = await visit(locale)
     await page.getByTestId('sandbox-ready').click()
     await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
+    // Advice comes some seconds later, and moves everything below it.
+    await page.locator('[data-testid=advice][data-matter=slots-open]').waitFor()
     await picture('topology')
     await page.getByTestId('topology-table').click()
     await picture('table')
@@ -143,6 +148,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
     await page.getByTestId('rail-connection').filter({ hasText: String(nodes[1]!.port) }).click()
     await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
     await page.getByTestId('time-mark').first().waitFor()
+    await page.getByTestId('advice').waitFor()
     await picture('failover')
     await page.getByTestId('time-line-toggle').click()
     await picture('without-time-line')
@@ -169,7 +175,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
     expect(workbench.problems).toEqual([])
   })
 
-  /** A page with a camera; what axe finds is gathered until the end, so that all pictures are taken. */
+  /** A page with a camera; findings are gathered until the end, so that all pictures are taken. */
   async function visit(locale: Look['locale']): Promise<{ page: Page; picture: (name: string) => Promise<void>; done: () => Promise<void> }> {
     const { page, context } = await workbench.visit({ ...LARGE, locale })
     await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -183,8 +189,11 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
           await page.setViewportSize({ width: size.width, height: size.height })
           await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
           await page.waitForTimeout(300) // The terminal and the maps take over a theme a moment after the page.
-          await screenshot(page, `${name}-${size.width}-${colorScheme}-${locale.slice(0, 2)}`)
-          if (isChecked && isLanguageChecked) findings.push(...(await seriousFindings(page)).map((finding) => `${name} ${size.width} ${colorScheme}: ${finding}`))
+          const title = `${name}-${size.width}-${colorScheme}-${locale.slice(0, 2)}`
+          const shot = await screenshot(page, title)
+          if (!isChecked || !isLanguageChecked) continue
+          const found = [...(await seriousFindings(page)), isCompared ? await differenceFromKept(page, title, shot) : undefined]
+          findings.push(...found.filter((finding) => finding !== undefined).map((finding) => `${title}: ${finding}`))
         }
       },
       async done() {

@@ -26,9 +26,9 @@ export function openPage(browser: Browser, look: Look): Promise<BrowserContext> 
 }
 
 /** Leaves a picture in the folder that SLOTSCOPE_PICTURES names, or in test/e2e/screenshots (ignored by git). */
-export async function screenshot(page: Page, name: string): Promise<void> {
+export async function screenshot(page: Page, name: string): Promise<Buffer> {
   mkdirSync(SCREENSHOTS, { recursive: true })
-  await page.screenshot({ path: join(SCREENSHOTS, `${name}.png`) })
+  return page.screenshot({ path: join(SCREENSHOTS, `${name}.png`) })
 }
 
 /** Like redis-cli, a terminal says how long a slow command took. On a busy machine, any command may be slow. */
