@@ -1,4 +1,5 @@
 import type { Bytes } from '../bytes.ts'
+import { plainText } from '../config/plain-text.ts'
 import type { Disk } from '../ports/disk.ts'
 import type { Acl } from './acl.ts'
 import { mergeSelectorWords } from './merged-rules.ts'
@@ -16,7 +17,7 @@ export function readAclFile(acl: Acl, disk: Disk, path: string): ReadUsers {
   if (text === undefined) return { ok: false, problems: `Error loading ACLs, opening file '${path}': No such file or directory` }
   const users = new Map<Bytes, User>()
   const problems: string[] = []
-  for (const [index, raw] of text.split('\n').entries()) {
+  for (const [index, raw] of plainText(text).split('\n').entries()) {
     const line = raw.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, '')
     if (line !== '') problems.push(...readLine(acl, users, line.split(' '), `${path}:${index + 1}`))
   }

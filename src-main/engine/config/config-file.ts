@@ -4,6 +4,7 @@ import type { ConfigFiles } from '../ports/config-files.ts'
 import { splitInlineArguments } from '../resp/inline.ts'
 import { ConfigError, fatalConfigError } from './config-error.ts'
 import { DirectiveError } from './directive.ts'
+import { plainText } from './plain-text.ts'
 
 /** One line of a configuration file, split into words. The name is in lower case. */
 export interface ConfigLine {
@@ -58,7 +59,7 @@ export function readConfigFile(path: Bytes, files: ConfigFiles): Bytes {
 
 function readOne(path: Bytes, files: ConfigFiles): Bytes {
   try {
-    return files.readFile(path)
+    return plainText(files.readFile(path))
   } catch (error) {
     throw new ConfigError(`Fatal error, can't open config file '${path}': ${error instanceof Error ? error.message : String(error)}`)
   }

@@ -12,6 +12,7 @@ import { type ConfigLine, type LinePlace, readConfigFile, readConfigText } from 
 import { type Directive, DirectiveError } from './directive.ts'
 import { allDirectives } from './directives.ts'
 import { NEWER_NAMES, OTHER_SENTINEL_NAMES, skippedAs } from './other-versions.ts'
+import { plainText } from './plain-text.ts'
 import { type RewrittenDirective, rewriteConfigText } from './rewrite.ts'
 import { WITHOUT_EFFECT } from './without-effect.ts'
 
@@ -89,7 +90,7 @@ export class Config {
     config.isSentinel = line.isSentinel
     if (line.isSentinel) for (const [name, value] of Object.entries(SENTINEL_DEFAULTS)) config.note(name, value)
     let text = line.configFile === undefined ? '' : readConfigFile(line.configFile, files)
-    if (line.isFromStdin) text += files.stdin()
+    if (line.isFromStdin) text += plainText(files.stdin())
     config.load(`${text}\n${line.lines}`, files)
     return config
   }
@@ -186,7 +187,7 @@ export class Config {
     if (this.configFile === undefined) throw new ReplyError('ERR The server is running without a config file')
     try {
       const directives = [...this.rewritten(userLines, isComplete), ...sentinel]
-      const text = rewriteConfigText(disk.read(this.configFile) ?? '', directives, (first, words) => this.rewrittenName(first, words))
+      const text = rewriteConfigText(plainText(disk.read(this.configFile) ?? ''), directives, (first, words) => this.rewrittenName(first, words))
       disk.writeAtomic(this.configFile, text, { fsync: true })
     } catch (error) {
       throw new ReplyError(`ERR Rewriting config file: ${error instanceof Error ? error.message : String(error)}`)

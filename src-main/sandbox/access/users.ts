@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { asciiTrim } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
+import { plainText } from '../../engine/config/plain-text.ts'
 import { bytesFromText, textFromBytes } from '../../engine/text.ts'
 import { SandboxRefusal } from '../refusal.ts'
 
@@ -32,7 +33,7 @@ export function allPowerfulUser(name: string, password: string): Bytes {
 
 function contentOf(path: string): Bytes {
   try {
-    return readFileSync(path, 'latin1')
+    return plainText(readFileSync(path, 'latin1'))
   } catch (error) {
     throw new SandboxRefusal('BAD_OPTIONS', `the ACL file can't be read: ${error instanceof Error ? error.message : String(error)}`)
   }

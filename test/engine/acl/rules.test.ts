@@ -11,6 +11,7 @@ import { applyUserRule } from '../../../src-main/engine/acl/user-rules.ts'
 import { allCommands } from '../../../src-main/engine/commands/all-commands.ts'
 import { Config } from '../../../src-main/engine/config/config.ts'
 import type { Disk } from '../../../src-main/engine/ports/disk.ts'
+import { SAVED_FORMS } from '../../support/saved-forms.ts'
 
 const commands = new CommandCatalogue(allCommands)
 const newAcl = (settings: Record<string, string> = {}): Acl => new Acl(commands, Config.of(settings))
@@ -121,6 +122,11 @@ describe('words of a selector', () => {
 
 describe('an ACL file', () => {
   const read = (text: string | undefined): ReturnType<typeof readAclFile> => readAclFile(newAcl(), { read: () => text } as unknown as Disk, 'users.acl')
+
+  it.each(SAVED_FORMS)('may be saved as $form', ({ save }) => {
+    const file = read(save('user alice on\nuser bob off\n').toString('latin1'))
+    expect(file.ok && file.users.map(({ name }) => name)).toEqual(['alice', 'bob'])
+  })
 
   it('gives all its users', () => {
     const file = read('\nuser alice on nopass +@all (~a +get)\r\n  user bob off\n')
