@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { StepContext } from '../../../src-main/trib/operation/operation-context.ts'
@@ -43,6 +43,15 @@ describe('a live import that has switched over', () => {
     cluster.events.length = 0
     await perform(AGAIN)
     expect(cluster.texts.slice(0, 2)).toEqual(['note: The cluster has all of 127.0.0.1:7000: 1 key.', expect.stringContaining(words)])
+  })
+
+  it.skipIf(process.platform !== 'linux')('gives the file of its record back, also when it is taken back', async () => {
+    const links = (): string[] => readdirSync('/proc/self/fd').map((fd) => `/proc/self/fd/${fd}`).filter(existsSync)
+    const isOpen = (): boolean => links().some((link) => readlinkSync(link).startsWith(step.recordPath))
+    await perform()
+    expect(isOpen()).toBe(false)
+    await undo()
+    expect(isOpen()).toBe(false)
   })
 
   it('cannot be started again from its saved plan', async () => {
