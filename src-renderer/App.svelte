@@ -9,7 +9,7 @@
   import { BackButton } from './state/back-button.ts'
   import { setApp, type App } from './state/app.svelte.ts'
   import { noticeStep } from './state/trial-actions.ts'
-  import { grantWish } from './state/wishes.ts'
+  import { runRequest } from './state/app-requests.ts'
   import Centre from './views/Centre.svelte'
   import ChangeDialog from './views/change/ChangeDialog.svelte'
   import ConnectDialog from './views/connect/ConnectDialog.svelte'
@@ -34,7 +34,7 @@
     document.documentElement.lang = app.language.tag
   })
 
-  $effect(() => app.bridge.on('app.wish', (wish) => grantWish(wish, app)))
+  $effect(() => app.bridge.on('app.request', (request) => runRequest(request, app)))
   $effect(() => {
     if (app.loaded) void app.bridge.call('app.greet', { language: app.language.tag })
   })
@@ -102,8 +102,8 @@
 {:else if layout.dialog === 'palette'}
   <CommandPalette onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'confirm' && layout.confirmation !== undefined}
-  {@const { title, lead, deed, isHarmless, run } = layout.confirmation}
-  <ConfirmDialog {title} {lead} {deed} grave={isHarmless !== true} testId="confirm" onclose={() => (layout.dialog = undefined)} onconfirm={run} />
+  {@const { title, lead, action, isHarmless, run } = layout.confirmation}
+  <ConfirmDialog {title} {lead} {action} grave={isHarmless !== true} testId="confirm" onclose={() => (layout.dialog = undefined)} onconfirm={run} />
 {:else if layout.dialog === 'question'}
   {#key layout.question}
     <CommandPalette question={layout.question} onclose={() => (layout.dialog = undefined)} />

@@ -2,7 +2,7 @@ import { Option } from 'commander'
 import type { Command } from 'commander'
 import { formatAddress } from '../explorer/address.ts'
 import { controlSandbox } from '../sandbox/control.ts'
-import type { ControlRequest, NodeDeed } from '../sandbox/control.ts'
+import type { ControlRequest, NodeAction } from '../sandbox/control.ts'
 import { listSandboxes, nodesIn, type SandboxListing } from '../sandbox/data-folder.ts'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import type { SandboxNode } from '../sandbox/snapshot.ts'
@@ -10,7 +10,7 @@ import type { CliIo } from './io.ts'
 import { accessFacts, accessFlags } from './sandbox-access.ts'
 import { wholeNumber } from './whole-number.ts'
 
-const FAULTS: readonly NodeDeed[] = ['kill', 'shutdown', 'pause', 'resume', 'restart']
+const FAULTS: readonly NodeAction[] = ['kill', 'shutdown', 'pause', 'resume', 'restart']
 
 /** Adds the subcommands that ask a running sandbox for something. `done` gets the exit code of the one that was called. */
 export function addRequests(program: Command, io: CliIo, done: (exitCode: number) => void): void {

@@ -6,7 +6,7 @@ const language = v.picklist(['en', 'zh-CN'])
 
 export const appSchemas = {
   'app.info': v.object({}),
-  /** Says that the page is ready for wishes, and which language it shows. Said again after a change of the language: the desktop's menus follow. */
+  /** Says that the page is ready for requests, and which language it shows. Said again after a change of the language: the desktop's menus follow. */
   'app.greet': v.object({ language }),
 } as const
 
@@ -26,7 +26,7 @@ export interface AppAnswers {
 }
 
 /** What the desktop around the page asks it to do: a menu item, an address or a file that was opened with the app. */
-export type AppWish =
+export type AppRequest =
   | { readonly kind: 'start-sandbox' | 'connect' | 'exchange' | 'new-terminal' }
   /** The app is about to end: what closes from now on was not closed by the user. */
   | { readonly kind: 'remember' }
@@ -37,5 +37,5 @@ export type AppWish =
 
 export interface AppEvents {
   /** Sent by the desktop app only. */
-  'app.wish': AppWish
+  'app.request': AppRequest
 }

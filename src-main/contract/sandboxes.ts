@@ -33,7 +33,7 @@ export const sandboxSchemas = {
    */
   'sandbox.grow': v.object({ sandboxId: id, count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)) }),
   /** Does something to one node of a running sandbox. `restart` also starts a node that has ended; `remove` is for nodes that are no members. */
-  'sandbox.node': v.object({ sandboxId: id, port, deed: v.picklist(['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove']) }),
+  'sandbox.node': v.object({ sandboxId: id, port, action: v.picklist(['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove']) }),
 } as const
 
 /** Seconds that a page waits for an answer, where half a minute is too short: these start or stop nodes. */

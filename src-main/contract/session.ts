@@ -26,7 +26,7 @@ export interface EventSink {
   readonly emit: Emit
   /** True while the reader lags behind. Frequent events are then held back and counted as dropped. */
   isCongested(): boolean
-  /** Called when the page is ready for wishes, and whenever its language changes. */
+  /** Called when the page is ready for requests, and whenever its language changes. */
   readonly onGreeting?: (language: LanguageTag) => void
 }
 

@@ -1,5 +1,5 @@
 import { app, Menu } from 'electron'
-import type { AppWish, LanguageTag } from '../contract/app.ts'
+import type { AppRequest, LanguageTag } from '../contract/app.ts'
 import type { Services } from '../services/index.ts'
 import { Ending } from './ending.ts'
 import { openInBrowser } from './guards.ts'
@@ -11,9 +11,9 @@ import { AppWindows } from './windows.ts'
 
 /** The running app, for what comes from outside: further starts, addresses, files and signals. */
 export interface DesktopApp {
-  wish(wish: AppWish): void
+  request(request: AppRequest): void
   /** A further start: shows a window with what it asks for, and starts anew if the app is just ending. */
-  startedAgain(wishes: readonly AppWish[]): void
+  startedAgain(requests: readonly AppRequest[]): void
   /** Ends without a question. */
   stop(): Promise<void>
 }
@@ -29,9 +29,9 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
   const tray = new TrayEntry({ open, quit: () => void (services.underWay().changes.length === 0 ? ending.stop() : app.quit()) })
   const ending = new Ending({ services, words, log, openWindows: () => windows.count, remember: () => windows.remember(), keepRunning: () => tray.show(words(), services.underWay().sandboxes.map(({ name }) => name)) })
   const windows = new AppWindows({ services, words, log, mayClose: (window, changes) => ending.mayClose(window, changes), onLanguage: speak })
-  const wish = (wanted: AppWish): void => {
+  const request = (wanted: AppRequest): void => {
     open()
-    windows.wish(wanted)
+    windows.request(wanted)
   }
 
   function speak(spoken: LanguageTag): void {
@@ -41,8 +41,8 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
   }
 
   function installMenu(): void {
-    const deeds = { newWindow: () => void windows.open(), wish, openInBrowser }
-    Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(words(), deeds, { isMac: process.platform === 'darwin', isPackaged: app.isPackaged })))
+    const actions = { newWindow: () => void windows.open(), request, openInBrowser }
+    Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(words(), actions, { isMac: process.platform === 'darwin', isPackaged: app.isPackaged })))
   }
 
   installMenu()
@@ -51,11 +51,11 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
   // On macOS, a click on the dock's icon when no window is open.
   app.on('activate', open)
   return {
-    wish,
-    startedAgain(wishes) {
+    request,
+    startedAgain(requests) {
       if (ending.startAgain()) return
       open()
-      for (const wanted of wishes) windows.wish(wanted)
+      for (const wanted of requests) windows.request(wanted)
     },
     stop: () => ending.stop(),
   }

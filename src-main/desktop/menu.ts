@@ -1,13 +1,13 @@
 import type { MenuItemConstructorOptions } from 'electron'
-import type { AppWish } from '../contract/app.ts'
+import type { AppRequest } from '../contract/app.ts'
 import type { DesktopWords } from './words.ts'
 
 export const SPECIFICATION_URL = 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/'
 
 /** What menu items do that are no matter of Electron's own. */
-export interface MenuDeeds {
+export interface MenuActions {
   newWindow(): void
-  wish(wish: AppWish): void
+  request(request: AppRequest): void
   openInBrowser(url: string): void
 }
 
@@ -15,20 +15,20 @@ type Item = MenuItemConstructorOptions
 const LINE: Item = { type: 'separator' }
 
 /**
- * The application's menu. Roles bring their shortcuts and deeds, but speak English only, so each has a label of ours.
+ * The application's menu. Roles bring their shortcuts and actions, but speak English only, so each has a label of ours.
  * @param isPackaged without the developer's tools
  */
-export function menuTemplate(words: DesktopWords, deeds: MenuDeeds, { isMac, isPackaged }: { readonly isMac: boolean; readonly isPackaged: boolean }): Item[] {
+export function menuTemplate(words: DesktopWords, actions: MenuActions, { isMac, isPackaged }: { readonly isMac: boolean; readonly isPackaged: boolean }): Item[] {
   return [
     ...(isMac ? [appMenu(words)] : []),
-    fileMenu(words, deeds, isMac),
+    fileMenu(words, actions, isMac),
     { label: words.edit, submenu: editItems(words) },
     viewMenu(words, isPackaged),
     { label: words.window, role: 'window', submenu: [{ role: 'minimize', label: words.minimize }, ...(isMac ? [{ role: 'zoom', label: words.zoom }, LINE, { role: 'front', label: words.front }] as Item[] : [])] },
     {
       label: words.help,
       role: 'help',
-      submenu: [{ label: words.specification, click: () => deeds.openInBrowser(SPECIFICATION_URL) }, ...(isMac ? [] : [LINE, { role: 'about', label: words.about }] as Item[])],
+      submenu: [{ label: words.specification, click: () => actions.openInBrowser(SPECIFICATION_URL) }, ...(isMac ? [] : [LINE, { role: 'about', label: words.about }] as Item[])],
     },
   ]
 }
@@ -43,16 +43,16 @@ function appMenu(words: DesktopWords): Item {
   return { label: 'Slotscope', submenu: items }
 }
 
-function fileMenu(words: DesktopWords, deeds: MenuDeeds, isMac: boolean): Item {
-  const wishing = (label: string, kind: 'start-sandbox' | 'connect' | 'exchange' | 'new-terminal'): Item => ({ label, click: () => deeds.wish({ kind }) })
+function fileMenu(words: DesktopWords, actions: MenuActions, isMac: boolean): Item {
+  const requesting = (label: string, kind: 'start-sandbox' | 'connect' | 'exchange' | 'new-terminal'): Item => ({ label, click: () => actions.request({ kind }) })
   return {
     label: words.file,
     submenu: [
-      { label: words.newWindow, accelerator: 'CmdOrCtrl+Shift+N', click: () => deeds.newWindow() },
-      wishing(words.newTerminal, 'new-terminal'), LINE,
-      wishing(words.startSandbox, 'start-sandbox'),
-      wishing(words.connect, 'connect'),
-      wishing(words.exchange, 'exchange'), LINE,
+      { label: words.newWindow, accelerator: 'CmdOrCtrl+Shift+N', click: () => actions.newWindow() },
+      requesting(words.newTerminal, 'new-terminal'), LINE,
+      requesting(words.startSandbox, 'start-sandbox'),
+      requesting(words.connect, 'connect'),
+      requesting(words.exchange, 'exchange'), LINE,
       // In text fields and terminals Ctrl+W deletes a word, and must not close a window by mistake.
       { role: 'close', label: words.close, accelerator: isMac ? 'Cmd+W' : 'Ctrl+Shift+W' },
       ...(isMac ? [] : [{ role: 'quit', label: words.quit }] as Item[]),

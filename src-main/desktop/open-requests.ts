@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
-import type { AppWish } from '../contract/app.ts'
+import type { AppRequest } from '../contract/app.ts'
 
 const ADDRESS = /^(redis|valkey)s?:\/\/[^ \t-\r]+$/i
 const MOST_ADDRESS_CHARS = 2_000
@@ -8,17 +8,17 @@ const MOST_ADDRESS_CHARS = 2_000
 const MOST_FILE_BYTES = 4_000_000
 
 /** What the arguments of a start ask for: addresses to connect to, and files with saved connections. Other arguments are Chromium's. */
-export function wishesIn(args: readonly string[], folder: string): AppWish[] {
-  return args.flatMap((arg) => addressWish(arg) ?? (/\.(slotscope|json)$/.test(arg) ? fileWish(isAbsolute(arg) ? arg : join(folder, arg)) : undefined) ?? [])
+export function requestsIn(args: readonly string[], folder: string): AppRequest[] {
+  return args.flatMap((arg) => addressRequest(arg) ?? (/\.(slotscope|json)$/.test(arg) ? fileRequest(isAbsolute(arg) ? arg : join(folder, arg)) : undefined) ?? [])
 }
 
 /** Any website can hold such a link, so the page asks before it connects. */
-export function addressWish(url: string): AppWish | undefined {
+export function addressRequest(url: string): AppRequest | undefined {
   return ADDRESS.test(url) && url.length <= MOST_ADDRESS_CHARS ? { kind: 'open-address', address: url } : undefined
 }
 
 /** undefined for a file that can't be read, or is too large to hold connections. */
-export function fileWish(path: string): AppWish | undefined {
+export function fileRequest(path: string): AppRequest | undefined {
   try {
     return statSync(path).size > MOST_FILE_BYTES ? undefined : { kind: 'import', text: readFileSync(path, 'utf8') }
   } catch {

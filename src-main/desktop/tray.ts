@@ -4,15 +4,15 @@ import type { DesktopWords } from './words.ts'
 
 /** The entry beside the clock while sandboxes run without a window. */
 export class TrayEntry {
-  readonly #deeds: { readonly open: () => void; readonly quit: () => void }
+  readonly #actions: { readonly open: () => void; readonly quit: () => void }
   #tray: Tray | undefined
 
-  constructor(deeds: { readonly open: () => void; readonly quit: () => void }) {
-    this.#deeds = deeds
+  constructor(actions: { readonly open: () => void; readonly quit: () => void }) {
+    this.#actions = actions
   }
 
   show(words: DesktopWords, sandboxNames: readonly string[]): void {
-    const { open, quit } = this.#deeds
+    const { open, quit } = this.#actions
     this.hide()
     const tray = (this.#tray = new Tray(nativeImage.createFromPath(join(import.meta.dirname, '..', 'renderer', 'tray.png'))))
     tray.setToolTip('Slotscope')

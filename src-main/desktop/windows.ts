@@ -1,6 +1,6 @@
 import { BrowserWindow, Menu } from 'electron'
 import type { IpcMainEvent, IpcMainInvokeEvent } from 'electron'
-import type { AppWish, LanguageTag } from '../contract/app.ts'
+import type { AppRequest, LanguageTag } from '../contract/app.ts'
 import { serveIpc } from '../contract/ipc-bridge.ts'
 import type { ChangeUnderWay, SessionOpener } from '../contract/session.ts'
 import { isTrustedFrame } from './app-origin.ts'
@@ -21,8 +21,8 @@ export interface WindowsOptions {
 }
 
 interface PageLink {
-  /** Gives the page a wish; undefined until the page has greeted. */
-  wish: ((wish: AppWish) => void) | undefined
+  /** Gives the page a request; undefined until the page has greeted. */
+  request: ((request: AppRequest) => void) | undefined
 }
 
 /** A page that crashes again so soon would do so forever. */
@@ -33,7 +33,7 @@ export class AppWindows {
   readonly #options: WindowsOptions
   readonly #links = new Map<BrowserWindow, PageLink>()
   /** What nobody could take yet. */
-  #wishes: readonly AppWish[] = []
+  #requests: readonly AppRequest[] = []
 
   constructor(options: WindowsOptions) {
     this.#options = options
@@ -46,13 +46,13 @@ export class AppWindows {
   open(): BrowserWindow {
     const { services, log, mayClose, onLanguage } = this.#options
     const window = openWindow(log)
-    const link: PageLink = { wish: undefined }
+    const link: PageLink = { request: undefined }
     this.#links.set(window, link)
     const bridge = serveIpc<IpcMainEvent | IpcMainInvokeEvent>(services, window.webContents, ({ senderFrame }) => isTrustedFrame(senderFrame), (language) => {
-      link.wish = (wish) => bridge.emit('app.wish', wish)
+      link.request = (request) => bridge.emit('app.request', request)
       onLanguage(language)
-      for (const wish of this.#wishes) link.wish(wish)
-      this.#wishes = []
+      for (const request of this.#requests) link.request(request)
+      this.#requests = []
     })
     window.on('close', (event) => {
       if (!mayClose(window, bridge.changes())) event.preventDefault()
@@ -75,21 +75,21 @@ export class AppWindows {
     if (window === undefined) return void this.open()
     if (window.isMinimized()) window.restore()
     // Until its page has greeted, it is not painted, and shows itself when it is.
-    if (this.#links.get(window)?.wish !== undefined) window.show()
+    if (this.#links.get(window)?.request !== undefined) window.show()
   }
 
-  /** Hands a wish to the page in front. A page that is still loading gets it as soon as it can take it. */
-  wish(wish: AppWish): void {
+  /** Hands a request to the page in front. A page that is still loading gets it as soon as it can take it. */
+  request(request: AppRequest): void {
     this.show()
     const front = BrowserWindow.getFocusedWindow() ?? [...this.#links.keys()].at(-1)
-    const take = front && this.#links.get(front)?.wish
-    if (take === undefined) this.#wishes = [...this.#wishes, wish]
-    else take(wish)
+    const take = front && this.#links.get(front)?.request
+    if (take === undefined) this.#requests = [...this.#requests, request]
+    else take(request)
   }
 
   /** Has each page keep what it shows, for the next start. */
   remember(): void {
-    for (const { wish } of this.#links.values()) wish?.({ kind: 'remember' })
+    for (const { request } of this.#links.values()) request?.({ kind: 'remember' })
   }
 
   /** Loads a page anew that has crashed. Sandboxes and connections don't live in it. */
@@ -98,7 +98,7 @@ export class AppWindows {
     const { words, log } = this.#options
     let crashedAtMs = -Infinity
     webContents.on('render-process-gone', (_event, { reason }) => {
-      link.wish = undefined
+      link.request = undefined
       if (reason === 'clean-exit' || window.isDestroyed()) return
       log(`the page has crashed: ${reason}`)
       const isFirst = performance.now() - crashedAtMs > CRASHES_APART_MS

@@ -14,15 +14,15 @@ import { asRefusal, SandboxRefusal } from './refusal.ts'
  */
 
 /** What can be done to a single node. */
-export const NODE_DEEDS = ['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove'] as const
-export type NodeDeed = (typeof NODE_DEEDS)[number]
+export const NODE_ACTIONS = ['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove'] as const
+export type NodeAction = (typeof NODE_ACTIONS)[number]
 
-export const CONTROL_VERBS = [...NODE_DEEDS, 'add-nodes', 'stop'] as const
+export const CONTROL_VERBS = [...NODE_ACTIONS, 'add-nodes', 'stop'] as const
 export type ControlVerb = (typeof CONTROL_VERBS)[number]
 
 export interface ControlRequest {
   readonly verb: ControlVerb
-  /** For deeds to a node: its client port, host:port, or the beginning of its id. */
+  /** For actions on a node: its client port, host:port, or the beginning of its id. */
   readonly node?: string | undefined
   /** For `add-nodes`: how many. */
   readonly count?: number | undefined

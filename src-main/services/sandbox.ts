@@ -97,9 +97,9 @@ export class Sandboxes {
     return [...waiting, ...started]
   }
 
-  async actOnNode({ sandboxId, port, deed }: ValidArgument<'sandbox.node'>): Promise<void> {
+  async actOnNode({ sandboxId, port, action }: ValidArgument<'sandbox.node'>): Promise<void> {
     const sandbox = this.find(sandboxId)
-    await refusing<unknown>(sandbox?.[deed](port) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: deed, node: String(port) }))
+    await refusing<unknown>(sandbox?.[action](port) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: action, node: String(port) }))
     this.#look()
   }
 

@@ -6,14 +6,14 @@
     title: string
     lead: string
     /** The label of the confirming button. */
-    deed: string
+    action: string
     /** Whether the action cannot be undone. */
     grave?: boolean
     testId: string
     onclose: () => void
     onconfirm: () => void
   }
-  const { title, lead, deed, grave = false, testId, onclose, onconfirm }: Props = $props()
+  const { title, lead, action, grave = false, testId, onclose, onconfirm }: Props = $props()
   const app = getApp()
 
   function confirm() {
@@ -25,7 +25,7 @@
 <Dialog {title} {lead} {testId} {onclose}>
   <footer>
     <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-    <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>{deed}</button>
+    <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>{action}</button>
   </footer>
 </Dialog>
 

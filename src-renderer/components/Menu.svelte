@@ -64,7 +64,7 @@
   <p aria-hidden="true">{menu.label}</p>
   {#each menu.entries as entry, index (entry.id)}
     {#if entry.isApart && index > 0}<hr />{/if}
-    <button type="button" role="menuitem" tabindex="-1" data-testid="deed-{entry.id}" aria-disabled={entry.whyNot !== undefined} aria-describedby={entry.whyNot === undefined ? undefined : `${id}-${index}`} onclick={() => choose(entry)}>
+    <button type="button" role="menuitem" tabindex="-1" data-testid="action-{entry.id}" aria-disabled={entry.whyNot !== undefined} aria-describedby={entry.whyNot === undefined ? undefined : `${id}-${index}`} onclick={() => choose(entry)}>
       <Icon name={entry.icon} size={14} />
       <span>{entry.label}</span>
       {#if entry.whyNot}<small id="{id}-{index}">{entry.whyNot}</small>{/if}

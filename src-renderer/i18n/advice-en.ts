@@ -32,7 +32,7 @@ export const adviceEn = {
     'one-host': (host: string, count: string) => `${count} primaries run on ${host}. If that machine fails, they all fail together.`,
   },
   moreMatters: (count: number) => `${count} more`,
-  sandboxDeeds: {
+  sandboxActions: {
     stopTitle: (name: string) => `Stop ${name}?`,
     stopLead: 'Its nodes shut down, and applications lose their connections. Its data is kept, so you can start it again.',
     stopLosing: 'Its nodes shut down, and applications lose their connections. Its data is lost, because it was started without --keep.',

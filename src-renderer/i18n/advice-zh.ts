@@ -34,7 +34,7 @@ export const adviceZh: Wording<typeof adviceEn> = {
     'one-host': (host, count) => `有 ${count} 个主节点运行在 ${host} 上。如果这台机器发生故障，它们会同时下线。`,
   },
   moreMatters: (count) => `另有 ${count} 条`,
-  sandboxDeeds: {
+  sandboxActions: {
     stopTitle: (name) => `停止 ${name}？`,
     stopLead: '它的节点会关闭，应用会断开连接。数据会保留，之后可以重新启动。',
     stopLosing: '它的节点会关闭，应用会断开连接。数据会丢失，因为启动时没有使用 --keep。',

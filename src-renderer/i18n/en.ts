@@ -1,5 +1,5 @@
 import { adviceEn } from './advice-en.ts'
-import { deedsEn } from './deeds-en.ts'
+import { actionsEn } from './actions-en.ts'
 import { changesEn } from './changes-en.ts'
 import { toldEn } from './told-en.ts'
 import { topologyInsightEn } from './topology-insight-en.ts'
@@ -25,7 +25,7 @@ export const en = {
   ...adviceEn,
   ...sandboxNodesEn,
   ...changesEn,
-  ...deedsEn,
+  ...actionsEn,
   ...terminalEn,
   ...traceLabEn,
   ...topologyInsightEn,

@@ -101,7 +101,7 @@ export const replicationEn = {
       promote: 'It gets REPLICAOF NO ONE and becomes the primary.',
       switch: 'All sentinels send clients to the new primary. The other replicas copy it, and so will the old one when it is back.',
     },
-    deed: {
+    action: {
       plain: (sentinel: string) => sentinel,
       whom: (sentinel: string, whom: string) => `${sentinel} → ${whom}`,
     },

@@ -102,7 +102,7 @@ export const replicationZh: Wording<typeof replicationEn> = {
       promote: '该副本收到 REPLICAOF NO ONE，成为主节点。',
       switch: '所有哨兵都让客户端改用新的主节点。其他副本改为复制它；旧的主节点恢复后也是如此。',
     },
-    deed: {
+    action: {
       plain: (sentinel) => sentinel,
       whom: (sentinel, whom) => `${sentinel} → ${whom}`,
     },

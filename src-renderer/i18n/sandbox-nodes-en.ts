@@ -10,7 +10,7 @@ export const sandboxNodesEn = {
     remove: (count: number) => (count === 1 ? 'Remove it' : 'Remove them'),
   },
   /** What can be done to a sandbox's node; `start` is `restart` for one that has ended. */
-  nodeDeeds: {
+  nodeActions: {
     start: 'Start again',
     restart: 'Restart',
     shutdown: 'Shut down',

@@ -12,7 +12,7 @@ export const sandboxNodesZh: Wording<typeof sandboxNodesEn> = {
     idle: (count) => `${count} 个节点不是成员`,
     remove: () => '移除',
   },
-  nodeDeeds: {
+  nodeActions: {
     start: '重新启动',
     restart: '重启',
     shutdown: '关闭',

@@ -90,7 +90,7 @@ const FINDINGS: readonly Rule[] = [
   [/^Slots? (\S+) ha(?:s|ve) (\d+) owners:$/, (slots, count) => `槽 ${slots} 有 ${count} 个所属节点。`],
 ]
 
-const DEEDS: readonly Rule[] = [
+const ACTIONS: readonly Rule[] = [
   [/^a sandbox called "(.+)" is (?:already running|being started).*$/, (name) => `名为“${name}”的沙箱已在运行。`],
   [/^"(.+)" has kept data of (\d+) (?:primary|primaries) with (\d+) replicas? each \((.+)\);.*$/, (name, masters, replicas) => `“${name}”保留的数据属于 ${masters} 个主节点、各 ${replicas} 个副本。请按此启动，或换一个名称。`],
   [/^the mode "(.+)" has (.+)$/, (mode) => `“${mode}”模式不支持这些选项。`],
@@ -136,7 +136,7 @@ const DEEDS: readonly Rule[] = [
   [/^This is no list of Slotscope connections\.$/, '这不是 Slotscope 的连接列表。'],
 ]
 
-const RULES: readonly Rule[] = [...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...DEEDS, ...CHANGES]
+const RULES: readonly Rule[] = [...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES]
 
 /** Translates a reason. Returns the text unchanged where there is no translation. */
 export function toldZh(text: string): string {

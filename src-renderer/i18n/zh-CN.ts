@@ -1,6 +1,6 @@
 import type { Messages } from './en.ts'
 import { adviceZh } from './advice-zh.ts'
-import { deedsZh } from './deeds-zh.ts'
+import { actionsZh } from './actions-zh.ts'
 import { changesZh } from './changes-zh.ts'
 import { durationZh } from './forms-zh.ts'
 import { topologyInsightZh } from './topology-insight-zh.ts'
@@ -24,7 +24,7 @@ export const zhCN: Messages = {
   ...adviceZh,
   ...sandboxNodesZh,
   ...changesZh,
-  ...deedsZh,
+  ...actionsZh,
   ...terminalZh,
   ...traceLabZh,
   ...topologyInsightZh,

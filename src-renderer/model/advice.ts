@@ -1,7 +1,7 @@
 import type { Shard, TopologyNode } from '../../src-main/contract/model.ts'
-import { type Deed, isGone, isWell, type Scene } from './deed.ts'
-import { sandboxDeeds } from './deeds.ts'
-import { addReplica, failover, handOver, plan, rebalance, removeNode, replicate } from './deed-plans.ts'
+import { type Action, isGone, isWell, type Scene } from './action.ts'
+import { sandboxActions } from './actions.ts'
+import { addReplica, failover, handOver, plan, rebalance, removeNode, replicate } from './action-plans.ts'
 import { create, isBlank } from './jobs.ts'
 import { slotMoves } from './slot-moves.ts'
 import { SLOT_COUNT } from './slot-ranges.ts'
@@ -16,7 +16,7 @@ export interface Advice {
   /** A letter, an address or a host. */
   readonly about: string
   readonly count: number
-  readonly deeds: readonly Deed[]
+  readonly actions: readonly Action[]
 }
 
 /** What the page knows beyond the topology. */
@@ -37,8 +37,8 @@ export function adviceFor(scene: AdviceScene): Advice[] {
   return [...urgent, ...brokenReplicas(scene), ...bareShards(scene), ...(urgent.length > 0 ? [] : unevenSlots(scene)), ...sharedHosts(scene)]
 }
 
-function advice(name: AdviceName, about: string, deeds: readonly (Deed | undefined)[], count = 1): Advice {
-  return { id: `${name} ${about}`, name, about, count, deeds: deeds.filter((deed) => deed !== undefined).filter((deed) => 'act' in deed) }
+function advice(name: AdviceName, about: string, actions: readonly (Action | undefined)[], count = 1): Advice {
+  return { id: `${name} ${about}`, name, about, count, actions: actions.filter((action) => action !== undefined).filter((action) => 'act' in action) }
 }
 
 /** Nobody serves their slots until a replica takes over, or they are back. */
@@ -50,12 +50,12 @@ function failedPrimaries(scene: AdviceScene): Advice[] {
 }
 
 /** A sandbox can start the first of these nodes again that has ended. */
-function startAgain(nodeIds: readonly string[], scene: AdviceScene): Deed | undefined {
-  const deeds = nodeIds.flatMap((id) => {
+function startAgain(nodeIds: readonly string[], scene: AdviceScene): Action | undefined {
+  const actions = nodeIds.flatMap((id) => {
     const node = scene.nodes.get(id)
-    return node === undefined || isWell(node) ? [] : sandboxDeeds(node, scene)
+    return node === undefined || isWell(node) ? [] : sandboxActions(node, scene)
   })
-  return deeds.find(({ name }) => name === 'sandbox-start')
+  return actions.find(({ name }) => name === 'sandbox-start')
 }
 
 function isLost(node: TopologyNode | undefined): boolean {
@@ -78,7 +78,7 @@ function brokenReplicas(scene: AdviceScene): Advice[] {
   const { topology, nodes } = scene
   return topology.nodes
     .filter((node) => node.role === 'replica' && node.trouble?.kind === 'link-down' && !isLost(nodes.get(node.primaryId ?? '')))
-    .map((node) => advice('replica-behind', `${node.host}:${node.port}`, [{ name: 'terminal', act: { do: 'terminal', node: { host: node.host, port: node.port } } }, sandboxDeeds(node, scene).find(({ name }) => name === 'sandbox-restart')]))
+    .map((node) => advice('replica-behind', `${node.host}:${node.port}`, [{ name: 'terminal', act: { do: 'terminal', node: { host: node.host, port: node.port } } }, sandboxActions(node, scene).find(({ name }) => name === 'sandbox-restart')]))
 }
 
 function bareShards(scene: AdviceScene): Advice[] {
@@ -93,7 +93,7 @@ function bareShards(scene: AdviceScene): Advice[] {
 }
 
 /** Another shard may have one replica more than it needs. */
-function spareReplicaFor(shard: Shard, serving: readonly Shard[], scene: AdviceScene): Deed | undefined {
+function spareReplicaFor(shard: Shard, serving: readonly Shard[], scene: AdviceScene): Action | undefined {
   const giver = serving.find(({ replicaIds }) => replicaIds.filter((id) => scene.nodes.get(id)?.health === 'ok').length > 1)
   const spare = giver?.replicaIds.find((id) => scene.nodes.get(id)?.health === 'ok')
   return spare === undefined ? undefined : { name: 'lend-replica', act: plan({ kind: 'replicate', nodeId: spare, primaryId: shard.primaryId }) }
@@ -120,7 +120,7 @@ function sharedHosts(scene: AdviceScene): Advice[] {
 }
 
 /** Fails over to a replica on a machine that has no primary yet. */
-function elsewhere(shards: readonly Shard[], taken: ReadonlySet<string>, scene: AdviceScene): Deed | undefined {
+function elsewhere(shards: readonly Shard[], taken: ReadonlySet<string>, scene: AdviceScene): Action | undefined {
   const replica = shards.flatMap(({ replicaIds }) => replicaIds).map((id) => scene.nodes.get(id)).find((node) => node !== undefined && isWell(node) && !taken.has(node.host))
   return replica && { name: 'hand-over', act: failover(replica, scene) }
 }

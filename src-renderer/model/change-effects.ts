@@ -31,9 +31,9 @@ export function effectsOf(wanted: WantedChange, { steps, ways, moves }: Pick<Cha
 }
 
 /** What can't be taken back. The button names it. */
-export type GraveDeed = 'takeover' | 'shutdown' | 'forget' | 'givesUpLost' | 'overwrite'
+export type GraveAction = 'takeover' | 'shutdown' | 'forget' | 'givesUpLost' | 'overwrite'
 
-export function graveDeedOf(wanted: WantedChange): GraveDeed | undefined {
+export function graveActionOf(wanted: WantedChange): GraveAction | undefined {
   switch (wanted.kind) {
     case 'failover':
       return wanted.mode === 'takeover' ? 'takeover' : undefined

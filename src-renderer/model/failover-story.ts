@@ -1,7 +1,7 @@
 import type { HistoryEntry, SentinelEvent, SentinelNote } from '../../src-main/contract/model.ts'
 
 /** One sentinel's part in a step. */
-export interface Deed {
+export interface Action {
   readonly sentinel: string
   readonly atMs: number
   /** Whom it votes for, chooses, promotes or names: `host:port`. */
@@ -17,7 +17,7 @@ export interface FailoverStory {
   readonly startedAtMs: number
   /** `host:port` of the primary that failed. */
   readonly primary: string
-  readonly deeds: Readonly<Record<FailoverStep, readonly Deed[]>>
+  readonly actions: Readonly<Record<FailoverStep, readonly Action[]>>
   /** done: clients are sent to a new primary. recovered: the old one answered again in time. gaveUp: the leader could not finish. */
   readonly outcome: 'running' | 'done' | 'recovered' | 'gaveUp'
   readonly endedAtMs: number | undefined
@@ -25,7 +25,7 @@ export interface FailoverStory {
   readonly gaveUp: SentinelNote | undefined
 }
 
-type Draft = { -readonly [K in keyof FailoverStory]: FailoverStory[K] } & { deeds: Record<FailoverStep, Deed[]> }
+type Draft = { -readonly [K in keyof FailoverStory]: FailoverStory[K] } & { actions: Record<FailoverStep, Action[]> }
 
 const STEP_OF: Readonly<Record<string, FailoverStep>> = {
   '+sdown': 'suspect',
@@ -58,10 +58,10 @@ function next(story: Draft | undefined, note: SentinelNote): Draft | undefined {
   if (begins) story = begin(note, story)
   if (story === undefined) return undefined
   const step = STEP_OF[name]
-  if (step !== undefined && (isOfPrimary || !['suspect', 'agree'].includes(step))) addDeed(story, step, note)
+  if (step !== undefined && (isOfPrimary || !['suspect', 'agree'].includes(step))) addAction(story, step, note)
   if (name === '-sdown' && isOfPrimary) takeBack(story, note)
   if (name === '+switch-master' && story.outcome !== 'done') end(story, 'done', note)
-  if (name.startsWith('-failover-abort') && story.outcome === 'running' && story.deeds.lead.every(({ sentinel }) => sentinel === note.sentinel)) {
+  if (name.startsWith('-failover-abort') && story.outcome === 'running' && story.actions.lead.every(({ sentinel }) => sentinel === note.sentinel)) {
     story.gaveUp = note
     end(story, 'gaveUp', note)
   }
@@ -75,21 +75,21 @@ function isOver({ outcome, primary }: Draft, { event }: SentinelNote): boolean {
 
 /** After a leader gave up, the primary is still down, and the next attempt begins with the votes. */
 function begin({ atMs, event }: SentinelNote, before: Draft | undefined): Draft {
-  const { suspect, agree } = before?.outcome === 'gaveUp' ? before.deeds : { suspect: [], agree: [] }
-  const deeds = { suspect, agree, vote: [], lead: [], choose: [], promote: [], switch: [] }
-  return { startedAtMs: atMs, primary: event.about?.address ?? '', deeds, outcome: 'running', endedAtMs: undefined, gaveUp: undefined }
+  const { suspect, agree } = before?.outcome === 'gaveUp' ? before.actions : { suspect: [], agree: [] }
+  const actions = { suspect, agree, vote: [], lead: [], choose: [], promote: [], switch: [] }
+  return { startedAtMs: atMs, primary: event.about?.address ?? '', actions, outcome: 'running', endedAtMs: undefined, gaveUp: undefined }
 }
 
-function addDeed({ deeds }: Draft, step: FailoverStep, { sentinel, atMs, event }: SentinelNote): void {
+function addAction({ actions }: Draft, step: FailoverStep, { sentinel, atMs, event }: SentinelNote): void {
   const whom = event.successor ?? event.leader ?? event.about?.address ?? ''
-  deeds[step] = [...deeds[step].filter((deed) => deed.sentinel !== sentinel), { sentinel, atMs, whom }]
+  actions[step] = [...actions[step].filter((action) => action.sentinel !== sentinel), { sentinel, atMs, whom }]
 }
 
 /** A sentinel gets answers again. If no sentinel suspects the primary any more, it has recovered. */
 function takeBack(story: Draft, note: SentinelNote): void {
   if (story.outcome !== 'running') return
-  story.deeds.suspect = story.deeds.suspect.filter(({ sentinel }) => sentinel !== note.sentinel)
-  if (story.deeds.suspect.length === 0) end(story, 'recovered', note)
+  story.actions.suspect = story.actions.suspect.filter(({ sentinel }) => sentinel !== note.sentinel)
+  if (story.actions.suspect.length === 0) end(story, 'recovered', note)
 }
 
 function end(story: Draft, outcome: Draft['outcome'], { atMs }: SentinelNote): void {

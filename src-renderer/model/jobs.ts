@@ -1,7 +1,7 @@
 import type { NodeAddress } from '../../src-main/contract/model.ts'
 import type { ChangePreview } from '../../src-main/contract/trib.ts'
-import { plan } from './deed-plans.ts'
-import type { Deed, Scene, WantedChange } from './deed.ts'
+import { plan } from './action-plans.ts'
+import type { Action, Scene, WantedChange } from './action.ts'
 import type { SlotRange } from './slot-ranges.ts'
 
 /* Jobs for a whole cluster: creating it, and bringing keys in or out. */
@@ -15,7 +15,7 @@ export function isBlank({ topology }: Scene): boolean {
 }
 
 /** The server that the page shows comes first. A sandbox knows the others. */
-export function create({ topology, sandbox }: Scene): Deed {
+export function create({ topology, sandbox }: Scene): Action {
   const others = (sandbox?.nodes ?? []).filter(({ port, status }) => status === 'running' && port !== topology.nodes[0]?.port)
   return { name: 'create', act: plan(createOf([...topology.nodes, ...others])) }
 }
@@ -26,7 +26,7 @@ export function createOf(nodes: readonly NodeAddress[]): WantedChange {
 }
 
 /** Their dialogs ask for the server or the folder. */
-export const KEY_JOBS: readonly Deed[] = [
+export const KEY_JOBS: readonly Action[] = [
   { name: 'backup', act: plan({ kind: 'backup', folder: '' }) },
   { name: 'restore', act: plan({ kind: 'restore', folder: '' }) },
   { name: 'import', act: plan({ kind: 'import', source: { host: '', port: 0 }, way: 'live' }) },

@@ -3,7 +3,7 @@ import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
 import type { AppInfo, ConnectionInfo, NodeAddress, SandboxInfo } from '../../src-main/contract/model.ts'
 import type { Bridge, LinkStatus } from '../bridge.ts'
-import { type NodeDeed, replicasEach } from '../model/node-deeds.ts'
+import { type NodeAction, replicasEach } from '../model/node-actions.ts'
 import { asPast } from '../model/past-picture.ts'
 import { AdviceBoard } from './advice-board.svelte.ts'
 import { Carrying } from './carrying.svelte.ts'
@@ -170,9 +170,9 @@ export class App {
     if (sandbox !== undefined) await this.#proposeWithNodes(sandbox, 1, ([node]) => ({ kind: 'add-node', ...node!, asReplica: true, primaryId }))
   }
 
-  /** Stops, starts or freezes a node of a sandbox, or removes one that is no member. `nodeDeeds` says what is possible. */
-  async actOnSandboxNode(sandboxId: string, port: number, deed: NodeDeed): Promise<void> {
-    const result = await this.sandboxes.actOnNode(sandboxId, port, deed)
+  /** Stops, starts or freezes a node of a sandbox, or removes one that is no member. `nodeActions` says what is possible. */
+  async actOnSandboxNode(sandboxId: string, port: number, action: NodeAction): Promise<void> {
+    const result = await this.sandboxes.actOnNode(sandboxId, port, action)
     if (!result.ok) this.notices.fail(result)
   }
 
@@ -209,7 +209,7 @@ export class App {
     if (this.changes.runningAt(connectionId) === undefined) return this.#disconnect(connectionId)
     const { disconnectTitle, disconnectLead, disconnect } = this.messages.changes
     const name = this.connections.list.find((connection) => connection.connectionId === connectionId)?.name ?? ''
-    this.layout.confirm({ title: disconnectTitle, lead: disconnectLead(name), deed: disconnect, run: () => void this.#disconnect(connectionId) })
+    this.layout.confirm({ title: disconnectTitle, lead: disconnectLead(name), action: disconnect, run: () => void this.#disconnect(connectionId) })
   }
 
   async #disconnect(connectionId: string): Promise<void> {

@@ -33,7 +33,7 @@ export interface Confirmation {
   readonly title: string
   readonly lead: string
   /** The label of the confirming button. */
-  readonly deed: string
+  readonly action: string
   /** Nothing is lost by it, so the button doesn't warn. */
   readonly isHarmless?: boolean
   run(): void

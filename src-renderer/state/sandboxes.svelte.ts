@@ -2,7 +2,7 @@ import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { ConnectionInfo, NodeAddress, SandboxInfo, SandboxProgress } from '../../src-main/contract/model.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { Bridge } from '../bridge.ts'
-import type { NodeDeed } from '../model/node-deeds.ts'
+import type { NodeAction } from '../model/node-actions.ts'
 
 /** All sandboxes, and the progress of the one that is starting. */
 export class Sandboxes {
@@ -72,9 +72,9 @@ export class Sandboxes {
     return result
   }
 
-  /** Stops, starts or freezes a node, or removes one that is no member. {@link nodeDeeds} says what is possible. */
-  actOnNode(sandboxId: string, port: number, deed: NodeDeed): Promise<Result<null>> {
-    return this.#bridge.call('sandbox.node', { sandboxId, port, deed })
+  /** Stops, starts or freezes a node, or removes one that is no member. {@link nodeActions} says what is possible. */
+  actOnNode(sandboxId: string, port: number, action: NodeAction): Promise<Result<null>> {
+    return this.#bridge.call('sandbox.node', { sandboxId, port, action })
   }
 
   ofConnection(connectionId: string): SandboxInfo | undefined {

@@ -17,7 +17,7 @@ export class TimeLine {
   readonly #bridge: Bridge
   #loading: readonly string[] = []
   #again: readonly string[] = []
-  #wish = 0
+  #latestRequest = 0
 
   constructor(bridge: Bridge) {
     this.#bridge = bridge
@@ -63,11 +63,11 @@ export class TimeLine {
 
   /** Shows the topology as it was at an entry. The newest entry means the live topology. */
   async choose(connectionId: string, entryId: number): Promise<void> {
-    const wish = ++this.#wish
+    const request = ++this.#latestRequest
     if (entryId === this.of(connectionId).entries.at(-1)?.id) return this.goLive()
     const result = await this.#bridge.call('topology.at', { connectionId, entryId })
     // If the user has chosen another entry in the meantime, this answer is outdated.
-    if (result.ok && wish === this.#wish) this.chosen = { connectionId, entryId, picture: result.value }
+    if (result.ok && request === this.#latestRequest) this.chosen = { connectionId, entryId, picture: result.value }
   }
 
   /** Moves to the entry before or after the one that is shown. */
@@ -79,7 +79,7 @@ export class TimeLine {
   }
 
   goLive(): void {
-    this.#wish++
+    this.#latestRequest++
     this.chosen = undefined
   }
 }

@@ -41,7 +41,7 @@ async function startLesson(id: LessonId, app: App): Promise<void> {
 
 function offerSandbox(id: LessonId, lead: string, app: App): void {
   const { names, startSandbox } = app.messages.lessons
-  app.layout.confirm({ title: names[id].title, lead, deed: startSandbox, isHarmless: true, run: () => void startInNewSandbox(id, app) })
+  app.layout.confirm({ title: names[id].title, lead, action: startSandbox, isHarmless: true, run: () => void startInNewSandbox(id, app) })
 }
 
 async function startInNewSandbox(id: LessonId, app: App): Promise<void> {

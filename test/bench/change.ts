@@ -54,7 +54,7 @@ async function untilPlanned(page: Page, total: string): Promise<void> {
 async function timeSandboxPlan(page: Page): Promise<number> {
   const times: number[] = []
   for (let run = 0; run < PLANS; run++) {
-    await page.getByTestId('deed-reshard').click()
+    await page.getByTestId('action-reshard').click()
     await untilPlanned(page, '1,000 slots')
     const startedAt = performance.now()
     await page.getByTestId('change-slot-count').fill('12288')

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { contextTemplate, menuTemplate, type MenuDeeds } from '../../src-main/desktop/menu.ts'
+import { contextTemplate, menuTemplate, type MenuActions } from '../../src-main/desktop/menu.ts'
 import { languageOf, wordsIn } from '../../src-main/desktop/words.ts'
 
 const done: unknown[] = []
-const deeds: MenuDeeds = { newWindow: () => done.push('window'), wish: (wish) => done.push(wish), openInBrowser: (url) => done.push(url) }
+const actions: MenuActions = { newWindow: () => done.push('window'), request: (request) => done.push(request), openInBrowser: (url) => done.push(url) }
 
 interface Item {
   readonly label?: string
@@ -19,7 +19,7 @@ function allItems(template: readonly Item[]): Item[] {
 
 describe.each(['linux', 'win32', 'darwin'])('the menu on %s', (platform) => {
   const isMac = platform === 'darwin'
-  const itemsIn = (language: 'en' | 'zh-CN', isPackaged = true): Item[] => allItems(menuTemplate(wordsIn(language), deeds, { isMac, isPackaged }) as Item[])
+  const itemsIn = (language: 'en' | 'zh-CN', isPackaged = true): Item[] => allItems(menuTemplate(wordsIn(language), actions, { isMac, isPackaged }) as Item[])
 
   it('has a label of its own for each item, for Electron’s are English', () => {
     const chinese = itemsIn('zh-CN').filter(({ type }) => type !== 'separator')

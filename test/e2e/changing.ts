@@ -83,7 +83,7 @@ export async function dragFirstSlots(page: Page, count: number): Promise<number>
   const box = (await place.boundingBox())!
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 5 })
   await until('it says where the slots would go', async () => (await page.getByTestId('carried').innerText()).includes(String(target)))
-  await screenshot(page, 'deeds-dragging')
+  await screenshot(page, 'actions-dragging')
   await page.mouse.up()
   return target
 }

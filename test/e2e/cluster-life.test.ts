@@ -37,16 +37,16 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT)).ea
   const role = async (index: number): Promise<unknown[]> => ((await nodes[index]!.call('role')) as unknown[]).slice(0, 3)
   const shownAs = (index: number, shown: string): Promise<void> => page.locator(`g.node[data-testid=node-${ports[index]}][data-role=${shown}]`).waitFor()
 
-  async function onNode(index: number, deed: string, answer?: string): Promise<void> {
+  async function onNode(index: number, action: string, answer?: string): Promise<void> {
     await page.getByTestId(`node-${ports[index]}`).first().click({ button: 'right' })
-    await page.getByTestId('menu').getByTestId(`deed-${deed}`).click()
+    await page.getByTestId('menu').getByTestId(`action-${action}`).click()
     if (answer === undefined) return
     await page.getByTestId('palette').locator('input').fill(answer)
     await page.keyboard.press('Enter')
   }
 
   it('begins with empty servers, and is checked', async () => {
-    await page.getByTestId('deed-create').click()
+    await page.getByTestId('action-create').click()
     await fillIn(page, 'change-nodes', [1, 2, 3, 4, 5].map(address).join('\n'))
     await planText(page)
     await picturesOf(page, 'create')
@@ -66,7 +66,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT)).ea
     await carryOut(page)
     expect(await role(7)).toEqual(['slave', '127.0.0.1', ports[6]])
     await shownAs(7, 'replica')
-    await page.getByTestId('deed-reshard').click()
+    await page.getByTestId('action-reshard').click()
     await carryOut(page)
     expect((await slotCounts(ports))[3]).toBe(4096)
   })
@@ -85,11 +85,11 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT)).ea
   })
 
   it('is rebalanced', async () => {
-    await page.getByTestId('deed-reshard').click()
+    await page.getByTestId('action-reshard').click()
     await page.getByTestId('change-slot-count').fill('300')
     await carryOut(page)
     expect(Math.max(...(await slotCounts(ports)))).toBeGreaterThan(4300)
-    await page.getByTestId('deed-rebalance').click()
+    await page.getByTestId('action-rebalance').click()
     await carryOut(page)
     expect(await slotCounts(ports)).toEqual([4096, 4096, 4096, 4096])
   })

@@ -34,7 +34,7 @@ describe.skipIf(isMissing(CHROMIUM, 'growing a sandbox in the page'))('a sandbox
   })
 
   it('restarts its nodes one by one', { timeout: 180_000 }, async () => {
-    await page.getByTestId('deed-restart-all').click()
+    await page.getByTestId('action-restart-all').click()
     await page.getByTestId('change-start').and(page.locator(':enabled')).waitFor({ timeout: 60_000 })
     await screenshot(page, 'growth-restart')
     await page.getByTestId('change-start').click()

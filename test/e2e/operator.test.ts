@@ -130,12 +130,12 @@ for (const kind of KINDS) {
 
     it('is offered no change on a read-only connection', async () => {
       await page.keyboard.press('Control+1')
-      const offered = (): Promise<unknown> => page.locator('[data-testid^=deed-]').evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-testid')))
-      await expect.poll(offered, { timeout: 30_000 }).toContain('deed-rebalance')
+      const offered = (): Promise<unknown> => page.locator('[data-testid^=action-]').evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-testid')))
+      await expect.poll(offered, { timeout: 30_000 }).toContain('action-rebalance')
       await page.getByTestId('read-only-switch').click()
       await expect.poll(offered, { timeout: 30_000 }).toEqual([])
       await page.getByTestId(`node-${ports[0]}`).first().click({ button: 'right' })
-      expect(await offered()).toEqual(['deed-terminal'])
+      expect(await offered()).toEqual(['action-terminal'])
     })
   })
 }

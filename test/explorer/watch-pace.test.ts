@@ -46,7 +46,7 @@ describe('how often a cluster is looked at', () => {
     expect(looks).toEqual([0, 2000, 4000, 4500, 5000, 5500, 6000, 6500, 7000, 7500, 8000, 8500, 9000, 11_000])
   })
 
-  it('is more for as long as the longest wish for it', async () => {
+  it('is quicker for as long as anybody asks for that', async () => {
     const watch = watchOf(lookedAt(2))
     await watch.start()
     watch.hurry(1200)
@@ -56,7 +56,7 @@ describe('how often a cluster is looked at', () => {
     expect(looks).toEqual([0, 0, 500, 1000, 1500, 3500])
   })
 
-  it('is not less after a change than somebody wished for', async () => {
+  it('is not less after a change than somebody asked for', async () => {
     const watch = watchOf(lookedAt(2), { busyMs: 1000 })
     await watch.start()
     watch.hurry(8000)

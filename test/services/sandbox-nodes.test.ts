@@ -24,18 +24,18 @@ async function useNodesOf(sandboxId: string, name: string): Promise<void> {
   const { port } = first!
   const stateOf = (at: number) => async (): Promise<string | undefined> => (await nodesOf(name)).find((node) => node.port === at)?.status
   expect(await ask(port, 'SET', KEY, 'kept')).toBe('OK')
-  await page.value('sandbox.node', { sandboxId, port, deed: 'shutdown' })
+  await page.value('sandbox.node', { sandboxId, port, action: 'shutdown' })
   await expect.poll(stateOf(port), POLL).toBe('stopped')
-  await page.value('sandbox.node', { sandboxId, port, deed: 'restart' })
+  await page.value('sandbox.node', { sandboxId, port, action: 'restart' })
   await expect.poll(stateOf(port), POLL).toBe('running')
   await expect.poll(() => ask(port, 'GET', KEY), POLL).toBe('kept')
-  expect(await page.call('sandbox.node', { sandboxId, port, deed: 'pause' })).toMatchObject({ ok: false, code: 'REFUSED' })
-  expect(await page.call('sandbox.node', { sandboxId, port, deed: 'remove' })).toMatchObject({ ok: false, code: 'REFUSED', message: expect.stringContaining('is a member') })
+  expect(await page.call('sandbox.node', { sandboxId, port, action: 'pause' })).toMatchObject({ ok: false, code: 'REFUSED' })
+  expect(await page.call('sandbox.node', { sandboxId, port, action: 'remove' })).toMatchObject({ ok: false, code: 'REFUSED', message: expect.stringContaining('is a member') })
   const [one] = await page.value('sandbox.grow', { sandboxId, count: 1 })
   expect((await nodesOf(name)).find((node) => node.port === one!.port)).toMatchObject({ membership: 'waiting', status: 'running' })
   const both = await page.value('sandbox.grow', { sandboxId, count: 2 })
   expect(both).toEqual([one, { host: '127.0.0.1', port: expect.any(Number) }])
-  for (const node of both) await page.value('sandbox.node', { sandboxId, port: node.port, deed: 'remove' })
+  for (const node of both) await page.value('sandbox.node', { sandboxId, port: node.port, action: 'remove' })
   expect(await nodesOf(name)).toHaveLength(3)
 }
 
@@ -48,7 +48,7 @@ describe('nodes of a sandbox, from the page', () => {
     const { planId } = await page.value('trib.plan', { connectionId, wanted: { kind: 'shrink', nodeIds: [nodeId] } })
     await page.value('trib.execute', { planId })
     await expect.poll(async () => (await nodesOf('nodes')).find((node) => node.port === port)?.membership, POLL).toBe('left')
-    await page.value('sandbox.node', { sandboxId: sandbox.sandboxId, port, deed: 'remove' })
+    await page.value('sandbox.node', { sandboxId: sandbox.sandboxId, port, action: 'remove' })
     const others = sandbox.nodes.slice(1).map((node) => node.port)
     expect((await nodesOf('nodes')).map((node) => node.port)).toEqual(others)
     await expect.poll(async () => (await page.value('topology.get', { connectionId })).nodes.map((node) => node.port).sort(), POLL).toEqual(others)

@@ -29,20 +29,20 @@ export interface Schedule {
   readonly faults: readonly FaultEvent[]
 }
 
-export interface ScheduleWishes {
+export interface ScheduleOptions {
   readonly seed: number
   /** Drawn from 3 to 12 unless given. */
   readonly nodes?: number
   readonly weather?: Weather
 }
 
-/** Draws a schedule: the same wishes always give the same one. */
-export function drawSchedule(wishes: ScheduleWishes): Schedule {
-  const random = new SimRandom(wishes.seed).fork('schedule')
-  const nodes = wishes.nodes ?? random.between(3, 12)
-  const weather = wishes.weather ?? drawWeather(random)
+/** Draws a schedule: the same options always give the same one. */
+export function drawSchedule(options: ScheduleOptions): Schedule {
+  const random = new SimRandom(options.seed).fork('schedule')
+  const nodes = options.nodes ?? random.between(3, 12)
+  const weather = options.weather ?? drawWeather(random)
   const base = {
-    seed: wishes.seed,
+    seed: options.seed,
     weather,
     nodes,
     primaries: random.between(Math.min(3, nodes), Math.max(3, Math.ceil(nodes / 2))),

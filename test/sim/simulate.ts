@@ -11,7 +11,7 @@ import { checkLoss } from './invariants/s5-loss.ts'
 import { checkOwnership } from './invariants/s7-ownership.ts'
 import { checkCopies } from './invariants/s8-copies.ts'
 import { anyOpenSlot, fixOpenSlots } from './operator.ts'
-import { drawSchedule, type Schedule, type ScheduleWishes } from './schedule.ts'
+import { drawSchedule, type Schedule, type ScheduleOptions } from './schedule.ts'
 import type { SimNode } from './sim-node.ts'
 import type { Tampering } from './tampering.ts'
 import { type Violation, World } from './world.ts'
@@ -20,7 +20,7 @@ import { type Violation, World } from './world.ts'
 const HARMLESS_JUMP_MS = 10_000
 const QUIET_MS = 300
 
-export interface SimulationOptions extends ScheduleWishes {
+export interface SimulationOptions extends ScheduleOptions {
   /** Run this schedule instead of drawing one. */
   readonly schedule?: Schedule
   readonly tampering?: Tampering

@@ -5,6 +5,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../bytes.ts'
 
 const AGAIN_MS = 5
+/** How the name of a claim ends. Processes of earlier releases look for the same. */
+const CLAIM = '.wish'
 
 /**
  * A lock in a folder. Whoever holds it or wants it listens on a socket there. Each socket has a unique name, so what a dead process left
@@ -24,10 +26,10 @@ export class FolderLock {
     const socket = this.path(`${this.own}.new`)
     const server = await listening(socket)
     try {
-      // The socket listens before its wish becomes visible, so no living process's wish is taken for a leftover.
-      while (await this.wish(socket)) {
+      // The socket listens before its claim becomes visible, so no living process's claim is taken for a leftover.
+      while (await this.claim(socket)) {
         if (!(await this.isFirst())) continue
-        renameSync(this.path(`${this.own}.wish`), this.path(`${this.own}.lock`))
+        renameSync(this.path(`${this.own}${CLAIM}`), this.path(`${this.own}.lock`))
         unlinkSync(socket)
         return {
           free: (onClosed) => {
@@ -46,35 +48,35 @@ export class FolderLock {
   }
 
   /** Announces that this process wants the lock. @returns false if somebody holds it already */
-  private async wish(socket: string): Promise<boolean> {
+  private async claim(socket: string): Promise<boolean> {
     if ((await this.others()).some((name) => name.endsWith('.lock'))) return false
-    linkSync(socket, this.path(`${this.own}.wish`))
+    linkSync(socket, this.path(`${this.own}${CLAIM}`))
     return true
   }
 
   /**
-   * Whether this process may take the lock. When two processes see each other's wish, the one with the greater name withdraws, and the other
-   * waits until that wish is gone. If the other one had looked before our wish existed, its wish turns into the lock, and we withdraw.
+   * Whether this process may take the lock. When two processes see each other's claim, the one with the greater name withdraws, and the other
+   * waits until that claim is gone. If the other one had looked before our claim existed, its claim turns into the lock, and we withdraw.
    */
   private async isFirst(): Promise<boolean> {
     for (;;) {
       const others = await this.others()
       if (others.length === 0) return true
-      if (others.some((name) => name.endsWith('.lock') || name < `${this.own}.wish`)) break
+      if (others.some((name) => name.endsWith('.lock') || name < `${this.own}${CLAIM}`)) break
       await delay(AGAIN_MS)
     }
-    unlinkSync(this.path(`${this.own}.wish`))
+    unlinkSync(this.path(`${this.own}${CLAIM}`))
     await delay(AGAIN_MS)
     return false
   }
 
-  /** The wishes and locks of other living processes. Removes those of dead ones. */
+  /** The claims and locks of other living processes. Removes those of dead ones. */
   private async others(): Promise<string[]> {
     const names = readdirSync(this.folder).flatMap((name) => (name.startsWith(this.prefix) && !name.endsWith('.new') ? [name.slice(this.prefix.length)] : []))
     const others = names.filter((name) => !name.startsWith(this.own))
     const states = await Promise.all(others.map((name) => stateOf(this.path(name))))
     for (const [i, name] of others.entries()) if (states[i] === 'left') rmSync(this.path(name), { force: true })
-    // If a name disappeared while we looked, its wish may have become a lock under another name.
+    // If a name disappeared while we looked, its claim may have become a lock under another name.
     return states.includes('gone') ? this.others() : others.filter((_, i) => states[i] === 'heard')
   }
 

@@ -3,7 +3,7 @@
   import Dialog from '../../components/Dialog.svelte'
   import Failure from '../../components/Failure.svelte'
   import TypedName from '../../components/TypedName.svelte'
-  import { graveDeedOf } from '../../model/change-effects.ts'
+  import { graveActionOf } from '../../model/change-effects.ts'
   import { missingChoice } from '../../model/jobs.ts'
   import { accessOptions } from '../../model/shell-command.ts'
   import type { ChangeDraft } from '../../state/changes.svelte.ts'
@@ -28,7 +28,7 @@
   const refusal = $derived(changes.plan?.ok === false && changes.plan.about === undefined && !changes.isPlanning ? changes.plan : undefined)
   const hasChoices = $derived(draft.wanted.kind !== 'forget' && draft.wanted.kind !== 'restart')
   const missing = $derived(missingChoice(draft.wanted))
-  const grave = $derived(graveDeedOf(draft.wanted))
+  const grave = $derived(graveActionOf(draft.wanted))
   const isStopped = $derived((preview?.bigKeys.length ?? 0) > 0 && draft.settings.moveBigKeys !== true)
   const isNothing = $derived(preview !== undefined && preview.steps.length === 0)
   const nothing = $derived(draft.wanted.kind === 'rebalance' ? text.balanced : draft.wanted.kind === 'fix' ? text.healthy : text.nothingToDo)

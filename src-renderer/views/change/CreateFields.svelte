@@ -36,7 +36,7 @@
   value={wanted.nodes.slice(1).map(formatAddress).join('\n')}
   hint={text.othersHint}
   problem={problemOf('nodes')}
-  judge={(typed) => (parseAddressList(typed) === undefined ? app.messages.deeds.addressUnknown : undefined)}
+  judge={(typed) => (parseAddressList(typed) === undefined ? app.messages.actions.addressUnknown : undefined)}
   testId="change-nodes"
   onchoose={takeOthers}
 />

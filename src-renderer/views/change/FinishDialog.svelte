@@ -17,7 +17,7 @@
   const text = $derived(app.messages.changes.strip)
   const STEPS_SHOWN = 8
   const steps = $derived(operation.steps)
-  const deed = $derived(how === 'resume' ? 'goOn' : operation.keysStay ? 'giveUp' : 'takeBack')
+  const action = $derived(how === 'resume' ? 'goOn' : operation.keysStay ? 'giveUp' : 'takeBack')
   let isConfirmed = $state(false)
   let login: SourceLogin | undefined
 
@@ -32,19 +32,19 @@
 </script>
 
 <!-- Asks what is needed to go on with an operation or to take it back. -->
-<Dialog title={text.finishTitle[deed]} lead={connection.name} testId="finish-dialog" {onclose}>
+<Dialog title={text.finishTitle[action]} lead={connection.name} testId="finish-dialog" {onclose}>
   <form onsubmit={submit}>
     <ol>{#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step)}</li>{/each}</ol>
     {#if steps.length > STEPS_SHOWN}<p>{text.others(steps.length - STEPS_SHOWN)}</p>{/if}
-    {#if operation.kind === 'import' && deed !== 'giveUp'}
-      {#if deed === 'takeBack'}<p>{app.messages.jobs.import.takeBackLead}</p>{/if}
+    {#if operation.kind === 'import' && action !== 'giveUp'}
+      {#if action === 'takeBack'}<p>{app.messages.jobs.import.takeBackLead}</p>{/if}
       <p>{app.messages.jobs.import.loginAgain}</p>
       <LoginFields hasSentinels onchoose={(typed) => (login = typed)} />
     {/if}
     <TypedName {connection} testId="finish-name" onjudged={(isRight) => (isConfirmed = isRight)} />
     <footer>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>{text[deed]}</button>
+      <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>{text[action]}</button>
     </footer>
   </form>
 </Dialog>

@@ -21,8 +21,8 @@
   const canGoOn = $derived(change.operationKind !== 'backup')
   const moving = $derived(change.moving)
 
-  async function tell(deed: Promise<Awaited<ReturnType<typeof app.changes.stop>>>) {
-    const result = await deed
+  async function tell(action: Promise<Awaited<ReturnType<typeof app.changes.stop>>>) {
+    const result = await action
     if (!result.ok) app.notices.fail(result)
   }
 
@@ -32,7 +32,7 @@
 
   function switchOver() {
     const { changeId } = change
-    app.layout.confirm({ title: jobs.import.switchTitle, lead: jobs.import.switchLead, deed: jobs.import.switchOver, run: () => void tell(app.changes.switchOver(changeId)) })
+    app.layout.confirm({ title: jobs.import.switchTitle, lead: jobs.import.switchLead, action: jobs.import.switchOver, run: () => void tell(app.changes.switchOver(changeId)) })
   }
 
   async function showDetails() {
@@ -64,7 +64,7 @@
       {#if change.clients !== undefined}<span title={text.clientsHint(change.clients.worstAt)} data-testid="change-clients">{text.clients(change.clients.usualMs, change.clients.worstMs)}</span>{/if}
     {/if}
   </span>
-  <span class="deeds">
+  <span class="actions">
     {#if canSlow(change)}
       <button type="button" class="button quiet" data-testid="change-slower" onclick={() => pace('slower')}>{text.slower}</button>
       <button type="button" class="button quiet" data-testid="change-faster" disabled={change.mostKeysPerSecond === undefined} onclick={() => pace('faster')}>{text.faster}</button>
@@ -117,7 +117,7 @@
     font-size: var(--text-small);
   }
 
-  .deeds {
+  .actions {
     display: flex;
     align-items: center;
     gap: 4px;

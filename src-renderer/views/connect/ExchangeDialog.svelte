@@ -55,14 +55,14 @@
     <h3>{exported.count === 0 ? text.nothing : text.exportHeading(exported.count)}</h3>
     {#if exported.count > 0}
       <textarea class="input mono" readonly rows="8" aria-label={text.exportHeading(exported.count)} data-testid="export-text" value={exported.text}></textarea>
-      <div class="deeds">
+      <div class="actions">
         <button type="button" class="button" onclick={() => saveTextFile('connections.slotscope', exported.text)}>{text.saveFile}</button>
         <CopyButton text={() => exported.text} label={app.messages.app.copy} showLabel />
       </div>
     {/if}
     <h3>{text.importHeading}</h3>
     <textarea class="input mono" rows="5" aria-label={text.importHint} placeholder={text.importHint} data-testid="import-text" bind:value={pasted} spellcheck="false"></textarea>
-    <div class="deeds">
+    <div class="actions">
       <button type="button" class="button primary" data-testid="import-now" disabled={pasted.trim() === ''} onclick={() => void take([pasted])}>{text.importNow}</button>
       <label class="button"><input class="visually-hidden" type="file" multiple accept=".slotscope,.json,application/json" onchange={choose} />{text.chooseFile}</label>
     </div>
@@ -81,7 +81,7 @@
     white-space: pre;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     gap: var(--space-2);
   }

@@ -36,7 +36,7 @@
     </table>
   {/if}
   {#if form.invalid === 'natMap'}<p class="problem" role="alert">{text.mapInvalid}</p>{/if}
-  <div class="deeds">
+  <div class="actions">
     <button type="button" class="button" data-testid="map-add" onclick={add}><Icon name="plus" size={14} />{text.addRow}</button>
     <button type="button" class="button" data-testid="map-probe" disabled={form.busy !== undefined} onclick={() => void form.probe()}><Icon name="search" size={14} />{form.busy === 'probe' ? text.probing : text.probe}</button>
     {#if form.found.length > 0}<button type="button" class="button primary" data-testid="map-take" onclick={() => form.takeFound()}>{text.takeFound(form.found.length)}</button>{/if}
@@ -83,7 +83,7 @@
     padding: 2px var(--space-2) 2px 0;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);

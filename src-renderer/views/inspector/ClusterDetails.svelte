@@ -4,16 +4,16 @@
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { deedText } from '../../i18n/deed-words.ts'
-  import { clusterDeeds } from '../../model/deeds.ts'
+  import { actionText } from '../../i18n/action-words.ts'
+  import { clusterActions } from '../../model/actions.ts'
   import { formatDuration } from '../../model/quantities.ts'
   import { formatAddress, isDown } from '../../model/shard-groups.ts'
   import { accessOptions, cliCommand } from '../../model/shell-command.ts'
   import { formatShare, slotRangesText, uncoveredRanges } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { shapeOf } from '../../state/health-checks.svelte.ts'
-  import { DEED_ICONS } from '../deeds/deed-icons.ts'
-  import { runDeed, sceneIn } from '../deeds/run-deed.ts'
+  import { ACTION_ICONS } from '../actions/action-icons.ts'
+  import { runAction, sceneIn } from '../actions/run-action.ts'
   import CheckReport from './CheckReport.svelte'
   import EmptyNodesNote from './EmptyNodesNote.svelte'
   import FactList, { type Fact } from './FactList.svelte'
@@ -53,9 +53,9 @@
   ])
 
   // Checking has a button of its own, which says what goes on.
-  const deeds = $derived.by(() => {
+  const actions = $derived.by(() => {
     const scene = sceneIn(app)
-    return scene === undefined ? [] : clusterDeeds(scene).filter(({ name }) => name !== 'check')
+    return scene === undefined ? [] : clusterActions(scene).filter(({ name }) => name !== 'check')
   })
 
   function primaryOf({ primaryId }: Shard): string {
@@ -90,11 +90,11 @@
     {/each}
     {#if topology.shards.length > SHARDS_SHOWN}<li><button type="button" onclick={() => app.layout.chooseTopologyMode('table')}>{text.more(topology.shards.length - SHARDS_SHOWN)}</button></li>{/if}
   </ul>
-  {#if deeds.length > 0 || isCluster}
-    <div class="deeds" role="group" aria-label={app.messages.deeds.button}>
-      {#each deeds as deed, index (index)}
-        <button type="button" class="button" data-testid="deed-{deed.name}" disabled={'whyNot' in deed} title={'whyNot' in deed ? app.messages.deeds.whyNot[deed.whyNot] : undefined} onclick={() => runDeed(deed, app)}>
-          <Icon name={DEED_ICONS[deed.name]} size={14} />{deedText(deed.name, app.messages)}
+  {#if actions.length > 0 || isCluster}
+    <div class="actions" role="group" aria-label={app.messages.actions.button}>
+      {#each actions as action, index (index)}
+        <button type="button" class="button" data-testid="action-{action.name}" disabled={'whyNot' in action} title={'whyNot' in action ? app.messages.actions.whyNot[action.whyNot] : undefined} onclick={() => runAction(action, app)}>
+          <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action.name, app.messages)}
         </button>
       {/each}
       {#if isCluster}<button type="button" class="button whole" data-testid="trib-check" disabled={checking} onclick={check}><Icon name="done" size={14} />{checking ? text.checking : checked === undefined ? text.runCheck : app.messages.advice.checkAgain}</button>{/if}
@@ -128,18 +128,18 @@
     font-weight: 600;
   }
 
-  .deeds {
+  .actions {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
     gap: var(--space-2);
   }
 
-  .deeds .button {
+  .actions .button {
     padding: 0 6px;
   }
 
   /* The longest words, in a row of their own. */
-  .deeds .whole {
+  .actions .whole {
     grid-column: 1 / -1;
   }
 

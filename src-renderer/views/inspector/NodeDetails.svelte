@@ -13,7 +13,7 @@
   import { formatAddress, isFormerPrimary } from '../../model/shard-groups.ts'
   import { formatSlotRanges } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import DeedButton from '../deeds/DeedButton.svelte'
+  import ActionButton from '../actions/ActionButton.svelte'
   import FactList, { type Fact } from './FactList.svelte'
   import { replicationFacts } from './replication-facts.ts'
   import ShellCommand from './ShellCommand.svelte'
@@ -73,7 +73,7 @@
     <strong class="mono">{formatAddress(node)}</strong>
   </header>
   <p class="health {look.tone}"><HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span><Term term={node.health} text={words.health[node.health]} />{node.reason === undefined ? '' : app.messages.app.colon + troubleText(node, app.messages)}</span>{:else}{health}{/if}</p>
-  <DeedButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
+  <ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
   <FactList {facts} />
   {#if isCluster}
     <div class="id">

@@ -7,7 +7,7 @@
   import { formatAddress, isFormerPrimary, memberIds } from '../../model/shard-groups.ts'
   import { formatShare, formatSlotRanges } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import DeedButton from '../deeds/DeedButton.svelte'
+  import ActionButton from '../actions/ActionButton.svelte'
   import FactList from './FactList.svelte'
 
   const { shard, topology }: { shard: Shard; topology: Topology } = $props()
@@ -21,7 +21,7 @@
 
 <div class="stack">
   <header><ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{#if isCluster}<strong>{formatShare(shard.slotCount)}</strong>{/if}</header>
-  <DeedButton subject={{ letter: shard.letter }} name={text.shard(shard.letter)} />
+  <ActionButton subject={{ letter: shard.letter }} name={text.shard(shard.letter)} />
   {#if isCluster}
     <FactList
       facts={[

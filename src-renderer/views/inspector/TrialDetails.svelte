@@ -62,7 +62,7 @@
     {/each}
   </ol>
   {#if isOver}<p class="end" data-testid="trial-end"><WithTerms text={end} /></p>{/if}
-  <div class="deeds" bind:this={footer}>
+  <div class="actions" bind:this={footer}>
     {#if isOver && next !== undefined}
       <button type="button" class="button primary next" data-testid="lesson-next" disabled={app.sandboxes.starting} onclick={() => void startTrial(next, app)}>{lessons.next(lessons.names[next].title)}</button>
     {/if}
@@ -116,7 +116,7 @@
   }
 
   li,
-  .deeds {
+  .actions {
     scroll-margin: var(--space-3);
   }
 
@@ -125,11 +125,11 @@
     padding-bottom: 80px;
   }
 
-  .tall :is(li, .deeds) {
+  .tall :is(li, .actions) {
     scroll-margin-bottom: 96px;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);

@@ -32,14 +32,14 @@
   <small role="status" data-testid="trial-barred">{app.messages.lessons.barred}</small>
 {:else if step.command !== undefined && step.at !== undefined}
   <div class="command"><code>{step.command}</code><CopyButton text={() => step.command ?? ''} label={app.messages.app.copy} /></div>
-  <div class="deeds">
+  <div class="actions">
     <button type="button" class="button primary" data-testid="trial-type" disabled={isWaiting} onclick={() => void press()}>
       <Icon name="terminal" size={14} />{step.isOpenEnded === true ? text.typeOpen : text.type}
     </button>
     <small role="status">{isWaiting ? text.waiting : text.at(formatAddress(step.at))}</small>
   </div>
 {:else if step.action !== undefined}
-  <div class="deeds">
+  <div class="actions">
     <button type="button" class="button primary" data-testid="trial-act" disabled={isWaiting} onclick={() => void press()}>{app.messages.lessons.actions[step.action.kind]}</button>
     <small role="status">{isWaiting ? text.waiting : ''}</small>
   </div>
@@ -68,7 +68,7 @@
     overflow-wrap: anywhere;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);

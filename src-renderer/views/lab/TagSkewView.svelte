@@ -66,7 +66,7 @@
       <span>{text.input}</span>
       <textarea class="input mono" rows="8" data-testid="lab-skew-keys" bind:value={lab.skewText} spellcheck="false" autocapitalize="off" autocomplete="off"></textarea>
     </label>
-    <div class="deeds">
+    <div class="actions">
       <label class="button">{text.open}<input class="visually-hidden" type="file" accept=".txt,.csv,text/plain" onchange={open} /></label>
       {#if lab.skewText === ''}<button type="button" class="button" data-testid="lab-skew-example" onclick={example}>{text.example}</button>{/if}
     </div>
@@ -92,12 +92,12 @@
 </LabSheet>
 
 <style>
-  .deeds {
+  .actions {
     display: flex;
     gap: var(--space-2);
   }
 
-  .deeds .button:focus-within {
+  .actions .button:focus-within {
     outline: 2px solid var(--focus);
     outline-offset: 1px;
   }

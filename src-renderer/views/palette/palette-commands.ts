@@ -1,9 +1,9 @@
-import { searchWords } from '../../i18n/deed-search.ts'
-import { anyNodeDeeds, clusterDeeds } from '../../model/deeds.ts'
+import { searchWords } from '../../i18n/action-search.ts'
+import { anyNodeActions, clusterActions } from '../../model/actions.ts'
 import { formatAddress } from '../../model/shard-groups.ts'
 import type { App } from '../../state/app.svelte.ts'
-import { DEED_ICONS } from '../deeds/deed-icons.ts'
-import { runDeed, sceneIn } from '../deeds/run-deed.ts'
+import { ACTION_ICONS } from '../actions/action-icons.ts'
+import { runAction, sceneIn } from '../actions/run-action.ts'
 import { terminalCommands } from '../terminal/terminal-commands.ts'
 import type { PaletteCommand } from '../../state/palette-command.ts'
 import { lessonCommands, stepCommands } from './lesson-commands.ts'
@@ -11,7 +11,7 @@ import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
 
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
-  return [...stepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...deedCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...lessonCommands(app), ...appearanceCommands(app)]
+  return [...stepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...actionCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...lessonCommands(app), ...appearanceCommands(app)]
 }
 
 function clusterCommands(app: App): PaletteCommand[] {
@@ -26,14 +26,14 @@ function clusterCommands(app: App): PaletteCommand[] {
 }
 
 /** What can be done to the selected cluster. A command that can't be done now would only say so. */
-function deedCommands(app: App): PaletteCommand[] {
+function actionCommands(app: App): PaletteCommand[] {
   const scene = sceneIn(app)
   if (scene === undefined) return []
-  return [...clusterDeeds(scene), ...anyNodeDeeds(scene)].filter((deed) => 'act' in deed).map((deed) => ({
-    name: app.messages.deeds.commands[deed.name],
-    icon: DEED_ICONS[deed.name],
-    words: searchWords(deed.name),
-    run: () => runDeed(deed, app),
+  return [...clusterActions(scene), ...anyNodeActions(scene)].filter((action) => 'act' in action).map((action) => ({
+    name: app.messages.actions.commands[action.name],
+    icon: ACTION_ICONS[action.name],
+    words: searchWords(action.name),
+    run: () => runAction(action, app),
   }))
 }
 

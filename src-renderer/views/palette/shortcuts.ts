@@ -30,11 +30,11 @@ export function runShortcut(event: KeyboardEvent, app: App): void {
     return
   }
   if (!(isMac ? event.metaKey : event.ctrlKey) || event.altKey) return
-  const deed = deedFor(event, app)
-  if (deed === undefined) return
+  const action = actionFor(event, app)
+  if (action === undefined) return
   event.preventDefault()
   event.stopPropagation()
-  deed()
+  action()
 }
 
 /** Whether Escape closes or ends something else than the selection. */
@@ -43,7 +43,7 @@ function isNeeded(event: KeyboardEvent, { layout, menu, carrying }: App): boolea
   return isTermOpen || layout.dialog !== undefined || menu.current !== undefined || carrying.load !== undefined || isInTerminal(event) || isInField(event)
 }
 
-function deedFor(event: KeyboardEvent, app: App): (() => void) | undefined {
+function actionFor(event: KeyboardEvent, app: App): (() => void) | undefined {
   const { layout } = app
   if (event.key.toLowerCase() === 'k' && (isMac || event.shiftKey || !isInTerminal(event))) {
     return () => {

@@ -55,7 +55,7 @@
     </section>
   </div>
 
-  <div class="deeds">
+  <div class="actions">
     <div class="pair">
       <button type="button" class="button" data-testid="rail-start-sandbox" disabled={app.sandboxes.starting} onclick={() => void app.startSandbox()}>
         <Icon name="play" size={14} />{text.start}
@@ -140,7 +140,7 @@
     color: var(--ink-faint);
   }
 
-  .deeds {
+  .actions {
     display: grid;
     gap: var(--space-2);
     padding: var(--space-3);

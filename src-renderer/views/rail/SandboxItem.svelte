@@ -11,7 +11,7 @@
   const { sandbox }: { sandbox: SandboxInfo } = $props()
   const app = getApp()
   const text = $derived(app.messages.rail)
-  const deeds = $derived(app.messages.sandboxDeeds)
+  const actions = $derived(app.messages.sandboxActions)
   const connection = $derived(app.connections.list.find((each) => each.connectionId === sandbox.connectionId))
   const topology = $derived(app.topologies.of(sandbox.connectionId))
   const tone = $derived(topology && worstTone(topology.nodes.map((node) => node.health)))
@@ -22,10 +22,10 @@
   let starting = $state(false)
   const note = $derived.by(() => {
     const nodes = text.nodes(sandbox.nodes.length)
-    if (starting) return deeds.starting
-    if (isKept) return deeds.stoppedNote
+    if (starting) return actions.starting
+    if (isKept) return actions.stoppedNote
     if (isFailing) return `${app.messages.topology.stateLabel}${app.messages.app.colon}${app.messages.topology.states.fail}`
-    if (sandbox.origin === 'shell') return deeds.elsewhereNote(String(sandbox.nodes[0]?.port ?? ''))
+    if (sandbox.origin === 'shell') return actions.elsewhereNote(String(sandbox.nodes[0]?.port ?? ''))
     if (sandbox.status === 'ready' && sandbox.readyMs !== undefined) return app.messages.start.readyIn(formatDuration(Math.round(sandbox.readyMs)))
     return sandbox.reason === undefined ? `${nodes} · ${app.messages.sandboxStatus[sandbox.status]}` : app.messages.told(sandbox.reason)
   })
@@ -46,17 +46,17 @@
   environmentName={undefined}
   selected={connection !== undefined && app.connections.selectedId === connection.connectionId}
   disabled={starting || (connection === undefined && sandbox.origin === 'app')}
-  title={isKept ? deeds.start(sandbox.name) : sandbox.origin === 'shell' ? deeds.elsewhere(sandbox.name) : undefined}
+  title={isKept ? actions.start(sandbox.name) : sandbox.origin === 'shell' ? actions.elsewhere(sandbox.name) : undefined}
   testId={isKept ? 'rail-kept' : 'rail-connection'}
   noteTestId={sandbox.status === 'ready' && !isFailing ? 'sandbox-ready' : undefined}
-  action={isKept ? { icon: 'trash', label: deeds.remove(sandbox.name), run: () => (asking = true) } : { icon: 'stop', label: text.stop(sandbox.name), run: () => (asking = true) }}
+  action={isKept ? { icon: 'trash', label: actions.remove(sandbox.name), run: () => (asking = true) } : { icon: 'stop', label: text.stop(sandbox.name), run: () => (asking = true) }}
   onselect={() => void select()}
 />
 {#if sandbox.status === 'ready' && sandbox.mode === 'cluster' && connection !== undefined && app.connections.selectedId === connection.connectionId}
   <SandboxGrowth {sandbox} />
 {/if}
 {#if asking && isKept}
-  <ConfirmDialog title={deeds.removeTitle(sandbox.name)} lead={deeds.removeLead} deed={deeds.removeSubmit} grave testId="sandbox-remove" onclose={() => (asking = false)} onconfirm={() => void app.removeSandbox(sandbox.sandboxId)} />
+  <ConfirmDialog title={actions.removeTitle(sandbox.name)} lead={actions.removeLead} action={actions.removeSubmit} grave testId="sandbox-remove" onclose={() => (asking = false)} onconfirm={() => void app.removeSandbox(sandbox.sandboxId)} />
 {:else if asking}
-  <ConfirmDialog title={deeds.stopTitle(sandbox.name)} lead={sandbox.keepsData ? deeds.stopLead : deeds.stopLosing} deed={deeds.stop} grave={!sandbox.keepsData} testId="sandbox-stop" onclose={() => (asking = false)} onconfirm={() => void app.stopSandbox(sandbox.sandboxId)} />
+  <ConfirmDialog title={actions.stopTitle(sandbox.name)} lead={sandbox.keepsData ? actions.stopLead : actions.stopLosing} action={actions.stop} grave={!sandbox.keepsData} testId="sandbox-stop" onclose={() => (asking = false)} onconfirm={() => void app.stopSandbox(sandbox.sandboxId)} />
 {/if}

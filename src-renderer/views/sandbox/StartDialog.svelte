@@ -97,7 +97,7 @@
     <footer>
       <span>{text.total(total)}</span>
       <button type="button" class="button" onclick={leave}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" data-testid="start-dialog-submit" disabled={app.sandboxes.starting || nameInvalid}>{app.sandboxes.starting ? app.messages.sandboxDeeds.starting : text.submit}</button>
+      <button type="submit" class="button primary" data-testid="start-dialog-submit" disabled={app.sandboxes.starting || nameInvalid}>{app.sandboxes.starting ? app.messages.sandboxActions.starting : text.submit}</button>
     </footer>
   </form>
 </Dialog>

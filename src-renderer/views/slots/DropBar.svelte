@@ -18,7 +18,7 @@
 
 {#if carrying.load}
   <div class="bar" data-testid="drop-bar">
-    <p>{app.messages.deeds.dropOn}</p>
+    <p>{app.messages.actions.dropOn}</p>
     <ul class:brief={places.length > NAMED}>
       {#each places as shard (shard.letter)}
         {@const node = nodes.get(shard.primaryId)}

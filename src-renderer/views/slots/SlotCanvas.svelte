@@ -14,8 +14,8 @@
   import { isSame } from '../../model/structural-sharing.ts'
   import type { SlotRange } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { sceneIn } from '../deeds/run-deed.ts'
-  import { carrySlots, openSlotMenu } from './slot-deeds.ts'
+  import { sceneIn } from '../actions/run-action.ts'
+  import { carrySlots, openSlotMenu } from './slot-actions.ts'
 
   interface Props {
     topology: Topology

@@ -4,14 +4,14 @@
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import WithTerms from '../../components/WithTerms.svelte'
-  import { moveRange } from '../../model/deed-plans.ts'
+  import { moveRange } from '../../model/action-plans.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { cliCommand } from '../../model/shell-command.ts'
   import { formatAddress } from '../../model/shard-groups.ts'
   import { openSlots, ownerParts } from '../../model/slot-facts.ts'
   import { countSlots, formatShare, SLOT_COUNT } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { runDeed, sceneIn } from '../deeds/run-deed.ts'
+  import { runAction, sceneIn } from '../actions/run-action.ts'
   import FactList from '../inspector/FactList.svelte'
   import ShellCommand from '../inspector/ShellCommand.svelte'
   import { metricText } from './metric-words.ts'
@@ -78,7 +78,7 @@
     <p>{text.slotCount(formatCount(countSlots([range])))} · {formatShare(countSlots([range]))}</p>
   {/if}
   {#if move && range}
-    <button type="button" class="button" data-testid="slots-move" disabled={'whyNot' in move} onclick={() => runDeed(move, app, `${app.messages.deeds.slotRange(range[0], range[1])} · ${app.messages.deeds.names['move-range']}`)}><Icon name="arrow" size={14} />{app.messages.deeds.names['move-range']}</button>
+    <button type="button" class="button" data-testid="slots-move" disabled={'whyNot' in move} onclick={() => runAction(move, app, `${app.messages.actions.slotRange(range[0], range[1])} · ${app.messages.actions.names['move-range']}`)}><Icon name="arrow" size={14} />{app.messages.actions.names['move-range']}</button>
   {/if}
   {#each moving.slice(0, 8) as open (`${open.slot} ${open.fromNodeId}`)}
     <p class="moving" data-testid="slot-moving">{#if slot === undefined}{text.slot(open.slot)}{app.messages.app.colon}{/if}{text.moving(nameOf(open.fromNodeId), nameOf(open.toNodeId))}</p>

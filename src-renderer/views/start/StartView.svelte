@@ -20,7 +20,7 @@
       {#if sandboxes.starting}
         <StartProgress progress={sandboxes.progress} />
       {:else}
-        <div class="deeds">
+        <div class="actions">
           <button type="button" class="button primary large" data-testid="start-sandbox" onclick={() => void app.startSandbox(sandboxes.failure === undefined ? {} : sandboxes.wanted)}>
             <Icon name="play" />{sandboxes.failure === undefined ? text.button : text.again}
           </button>
@@ -85,7 +85,7 @@
     text-wrap: pretty;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);

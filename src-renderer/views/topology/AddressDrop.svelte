@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import type { Topology } from '../../../src-main/contract/model.ts'
-  import { growBy } from '../../model/deed-plans.ts'
+  import { growBy } from '../../model/action-plans.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { newcomersIn, sceneIn } from '../deeds/run-deed.ts'
+  import { newcomersIn, sceneIn } from '../actions/run-action.ts'
 
   /** Around the picture of a cluster: takes the address of a server, dragged here as text, and shows the plan that adds it. */
   const { topology, children }: { topology: Topology; children: Snippet } = $props()
   const app = getApp()
-  const text = $derived(app.messages.deeds)
+  const text = $derived(app.messages.actions)
   /** Goes up and down as the pointer enters and leaves the elements within. */
   let depth = $state(0)
   const takes = $derived(topology.kind === 'cluster' && sceneIn(app)?.mayChange === true)

@@ -1,13 +1,13 @@
 <script lang="ts">
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { deedText } from '../../i18n/deed-words.ts'
+  import { actionText } from '../../i18n/action-words.ts'
   import { type Advice, adviceFor } from '../../model/advice.ts'
-  import type { Deed } from '../../model/deed.ts'
+  import type { Action } from '../../model/action.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { formatShare } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { runDeed, sceneIn } from '../deeds/run-deed.ts'
+  import { runAction, sceneIn } from '../actions/run-action.ts'
 
   /** What should not stay as it is, one matter at a time, with the plans that mend it. */
   const { connectionId }: { connectionId: string } = $props()
@@ -29,9 +29,9 @@
   }
 
   /** Which node is started is not clear from the sentence. */
-  function labelOf(deed: Deed): string {
-    const text = deedText(deed.name, app.messages)
-    return 'act' in deed && deed.act.do === 'sandbox' ? `${text}${app.messages.app.colon}${deed.act.port}` : text
+  function labelOf(action: Action): string {
+    const text = actionText(action.name, app.messages)
+    return 'act' in action && action.act.do === 'sandbox' ? `${text}${app.messages.app.colon}${action.act.port}` : text
   }
 </script>
 
@@ -39,9 +39,9 @@
   <div class:urgent={first.name === 'primary-failed'} role="status" data-testid="advice" data-matter={first.name}>
     <HealthMark tone={first.name === 'primary-failed' ? 'bad' : 'warn'} shape="bang" />
     <p>{sentence(first)}</p>
-    <span class="deeds">
-      {#each first.deeds as deed (deed.name)}
-        <button type="button" class="button" data-testid="advice-{deed.name}" onclick={() => runDeed(deed, app)}>{labelOf(deed)}</button>
+    <span class="actions">
+      {#each first.actions as action (action.name)}
+        <button type="button" class="button" data-testid="advice-{action.name}" onclick={() => runAction(action, app)}>{labelOf(action)}</button>
       {/each}
       {#if shown.length > 1}<small>{app.messages.moreMatters(shown.length - 1)}</small>{/if}
       <button type="button" class="icon-button" data-testid="advice-dismiss" aria-label={app.messages.app.dismiss} title={app.messages.app.dismiss} onclick={() => app.adviceBoard.putAway(connectionId, first)}><Icon name="close" size={14} /></button>
@@ -80,7 +80,7 @@
     overflow-wrap: anywhere;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     flex: none;
     flex-wrap: wrap;

@@ -15,7 +15,7 @@
   import { slotMoves } from '../../model/slot-moves.ts'
   import { formatShare } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { openDeedMenu } from '../deeds/deed-menu.ts'
+  import { openActionMenu } from '../actions/action-menu.ts'
   import NodeSearchBar from './NodeSearchBar.svelte'
   import { TraceShow } from './trace-show.svelte.ts'
 
@@ -118,8 +118,8 @@
   function openMenu(at: Point, opener: Element) {
     const { left, top } = opener.getBoundingClientRect()
     const hit = hitDense(layout, view, { x: at.x - left, y: at.y - top })
-    if (hit?.node !== undefined) openDeedMenu({ nodeId: hit.node.nodeId }, at, opener, app)
-    else if (hit?.tile.letter !== undefined) openDeedMenu({ letter: hit.tile.letter }, at, opener, app)
+    if (hit?.node !== undefined) openActionMenu({ nodeId: hit.node.nodeId }, at, opener, app)
+    else if (hit?.tile.letter !== undefined) openActionMenu({ letter: hit.tile.letter }, at, opener, app)
   }
 
   function openMenuOfSelected(opener: Element) {
@@ -129,7 +129,7 @@
     const node = tile?.nodes.find(({ nodeId }) => app.selection.isNode(nodeId)) ?? tile?.nodes[0]
     if (tile === undefined || node === undefined) return
     const { x, y, height } = nodeShown(view, tile, node)
-    openDeedMenu(current.kind === 'shard' ? { letter: current.letter } : { nodeId: node.nodeId }, { x: left + x, y: top + y + height }, opener, app)
+    openActionMenu(current.kind === 'shard' ? { letter: current.letter } : { nodeId: node.nodeId }, { x: left + x, y: top + y + height }, opener, app)
   }
 
   function wheel(event: WheelEvent & { currentTarget: HTMLElement }) {

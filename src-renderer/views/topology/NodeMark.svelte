@@ -11,7 +11,7 @@
   import { labelWidth, shortenLeft } from '../../model/text-width.ts'
   import type { NodeBox } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { openDeedMenu } from '../deeds/deed-menu.ts'
+  import { openActionMenu } from '../actions/action-menu.ts'
 
   interface Props {
     node: TopologyNode
@@ -99,7 +99,7 @@
   data-role={node.role}
   data-shard={shard?.letter}
   data-drop-node={shard?.primaryId}
-  {@attach opensMenu((at, opener) => openDeedMenu({ nodeId: node.nodeId }, at, opener, app))}
+  {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener, app))}
   style:--shard={shardColor(shard?.colorIndex)}
   style:transform="translate({box.x}px, {box.y}px)"
   onclick={select}

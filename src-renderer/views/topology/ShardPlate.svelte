@@ -3,7 +3,7 @@
   import { shardColor } from '../../model/shard-colors.ts'
   import type { ShardBox } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { openDeedMenu } from '../deeds/deed-menu.ts'
+  import { openActionMenu } from '../actions/action-menu.ts'
 
   const { box }: { box: ShardBox } = $props()
   const app = getApp()
@@ -20,7 +20,7 @@
   class:place={isPlace}
   class:over={isPlace && app.carrying.overId === primaryId}
   data-drop-node={primaryId}
-  {@attach opensMenu((at, opener) => box.letter !== undefined && openDeedMenu({ letter: box.letter }, at, opener, app))}
+  {@attach opensMenu((at, opener) => box.letter !== undefined && openActionMenu({ letter: box.letter }, at, opener, app))}
   style:--shard={shardColor(box.colorIndex)}
   style:transform="translate({box.x}px, {box.y}px)"
   aria-hidden="true"

@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { Shard, Topology } from '../../../src-main/contract/model.ts'
   import { opensMenu } from '../../components/opens-menu.ts'
-  import { handSlots } from '../../model/deed-plans.ts'
+  import { handSlots } from '../../model/action-plans.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { isDown } from '../../model/shard-groups.ts'
   import { formatShare } from '../../model/slot-ranges.ts'
   import type { SlotRing } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import { loadFor } from '../deeds/carried.ts'
-  import { openDeedMenu } from '../deeds/deed-menu.ts'
-  import { sceneIn } from '../deeds/run-deed.ts'
+  import { loadFor } from '../actions/carried.ts'
+  import { openActionMenu } from '../actions/action-menu.ts'
+  import { sceneIn } from '../actions/run-action.ts'
 
   const { ring, topology }: { ring: SlotRing; topology: Topology } = $props()
   const app = getApp()
@@ -29,7 +29,7 @@
   function carry(event: PointerEvent, shard: Shard) {
     const load = () => {
       const scene = sceneIn(app)
-      return scene?.mayChange === true ? loadFor(handSlots(shard, scene), app.messages.deeds.slotsOf(formatCount(shard.slotCount), shard.letter), app) : undefined
+      return scene?.mayChange === true ? loadFor(handSlots(shard, scene), app.messages.actions.slotsOf(formatCount(shard.slotCount), shard.letter), app) : undefined
     }
     app.carrying.grab(event, { load })
   }
@@ -52,10 +52,10 @@
       style:--shard={shardColor(shard.colorIndex)}
       onclick={(event) => select(event, shard.letter)}
       onpointerdown={(event) => carry(event, shard)}
-      {@attach opensMenu((at, opener) => openDeedMenu({ letter: shard.letter }, at, opener, app))}
+      {@attach opensMenu((at, opener) => openActionMenu({ letter: shard.letter }, at, opener, app))}
       onkeydown={(event) => event.key === 'Enter' && select(event, shard.letter)}
     >
-      <title>{app.messages.inspector.shard(shard.letter)} · {formatShare(shard.slotCount)} · {shard.slotCount} {text.slotsShort}{isDown(shard, topology) ? ` · ${app.messages.inspector.uncovered}` : ''}{mayCarry ? ` · ${app.messages.deeds.dragHint}` : ''}</title>
+      <title>{app.messages.inspector.shard(shard.letter)} · {formatShare(shard.slotCount)} · {shard.slotCount} {text.slotsShort}{isDown(shard, topology) ? ` · ${app.messages.inspector.uncovered}` : ''}{mayCarry ? ` · ${app.messages.actions.dragHint}` : ''}</title>
       {#each ring.arcs.filter((arc) => arc.letter === shard.letter) as arc (arc.first)}
         <path d={arc.path} />
       {/each}

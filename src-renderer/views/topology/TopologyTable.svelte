@@ -13,8 +13,8 @@
   import { formatAddress, groupByShard, isFormerPrimary } from '../../model/shard-groups.ts'
   import { formatShare, formatSlotRanges } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
-  import DeedButton from '../deeds/DeedButton.svelte'
-  import { openDeedMenu } from '../deeds/deed-menu.ts'
+  import ActionButton from '../actions/ActionButton.svelte'
+  import { openActionMenu } from '../actions/action-menu.ts'
   import NodeSearchBar from './NodeSearchBar.svelte'
 
   const { topology }: { topology: Topology } = $props()
@@ -69,14 +69,14 @@
         <th>{text.columns.lag}</th>
         {#if isCluster}<th class="number"><Term term="epoch" text={text.columns.epoch} /></th>{/if}
         <th>{text.columns.version}</th>
-        <th><span class="visually-hidden">{app.messages.deeds.button}</span></th>
+        <th><span class="visually-hidden">{app.messages.actions.button}</span></th>
       </tr>
     </thead>
     <tbody>
       {#if seen.first > 0}<tr class="gap" aria-hidden="true" style:height="{seen.first * ROW_HEIGHT}px"><td colspan={columnCount}></td></tr>{/if}
       {#each rows.slice(seen.first, seen.end) as { node, shard, leads, firstOfShard }, index (node.nodeId)}
         {@const ranges = shard && leads ? formatSlotRanges(shard.slotRanges, 3) : undefined}
-        <tr aria-rowindex={seen.first + index + 2} class:first={firstOfShard} class:selected={app.selection.isNode(node.nodeId)} data-testid="node-{node.port}" data-role={node.role} onclick={() => app.selection.node(node.nodeId)} {@attach opensMenu((at, opener) => openDeedMenu({ nodeId: node.nodeId }, at, opener.querySelector('th button') ?? opener, app))}>
+        <tr aria-rowindex={seen.first + index + 2} class:first={firstOfShard} class:selected={app.selection.isNode(node.nodeId)} data-testid="node-{node.port}" data-role={node.role} onclick={() => app.selection.node(node.nodeId)} {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener.querySelector('th button') ?? opener, app))}>
           <td><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={!leads} /></td>
           <th scope="row"><button type="button" class="mono" onclick={() => app.selection.node(node.nodeId)}>{formatAddress(node)}</button></th>
           <td>{node.role === 'primary' && !leads ? text.replaced : text.role[node.role]}</td>
@@ -91,7 +91,7 @@
           <td>{lag(node)}</td>
           {#if isCluster}<td class="number">{node.configEpoch}</td>{/if}
           <td>{node.version === undefined ? app.messages.app.unknown : `${node.server ?? ''} ${node.version}`.trim()}</td>
-          <td class="deeds"><DeedButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} isSmall /></td>
+          <td class="actions"><ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} isSmall /></td>
         </tr>
       {/each}
       {#if seen.end < rows.length}<tr class="gap" aria-hidden="true" style:height="{(rows.length - seen.end) * ROW_HEIGHT}px"><td colspan={columnCount}></td></tr>{/if}
@@ -181,7 +181,7 @@
     color: var(--ink-soft);
   }
 
-  tbody .deeds {
+  tbody .actions {
     padding: 0 4px 0 0;
     text-align: right;
   }

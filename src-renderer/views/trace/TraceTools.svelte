@@ -40,7 +40,7 @@
         <span class={name} class:zero={counters[name] === 0}><b>{formatCount(counters[name])}</b> {text.counters[name]}</span>
       {/each}
     </p>
-    <div class="deeds">
+    <div class="actions">
       {#if filters}
         <button type="button" class="icon-button" data-testid="trace-export" disabled={shown.length === 0} onclick={() => (view.exporting = true)}>{words.export}</button>
         <CopyButton text={allAsText} label={text.copyAll} />
@@ -75,7 +75,7 @@
     padding-block: 2px;
   }
 
-  .deeds {
+  .actions {
     display: flex;
     flex: none;
     align-items: center;
@@ -119,7 +119,7 @@
       display: none;
     }
 
-    .deeds {
+    .actions {
       margin-left: auto;
     }
   }

@@ -15,7 +15,7 @@ export interface MenuTemplateItem {
 }
 
 /** Some roles act by themselves; of the others the page's own part in Chromium takes care. */
-const ROLE_DEEDS: Readonly<Record<string, (window: BrowserWindow | undefined) => void>> = {
+const ROLE_ACTIONS: Readonly<Record<string, (window: BrowserWindow | undefined) => void>> = {
   quit: () => app.quit(),
   close: (window) => window?.close(),
   reload: (window) => window?.webContents.reload(),
@@ -55,9 +55,9 @@ export class MenuItem {
     if (!this.enabled) throw new Error(`“${this.label}” is disabled`)
     if (this.type === 'checkbox') this.checked = !this.checked
     const window = BrowserWindow.getFocusedWindow() ?? undefined
-    const deed = this.role === undefined ? undefined : ROLE_DEEDS[this.role]
-    if (deed === undefined) this.#click?.(this, window, {})
-    else deed(window)
+    const action = this.role === undefined ? undefined : ROLE_ACTIONS[this.role]
+    if (action === undefined) this.#click?.(this, window, {})
+    else action(window)
   }
 }
 

@@ -101,8 +101,8 @@ describe('a background save', () => {
   })
 
   it('that cannot begin says so, and stops writes only where saves are wanted and the operator does', () => {
-    const wishes: Record<string, string>[] = [{ save: '3600 1' }, {}, { save: '3600 1', 'stop-writes-on-bgsave-error': 'no' }]
-    const stops = wishes.map((settings) => {
+    const variants: Record<string, string>[] = [{ save: '3600 1' }, {}, { save: '3600 1', 'stop-writes-on-bgsave-error': 'no' }]
+    const stops = variants.map((settings) => {
       const node = filled(settings)
       node.disk.faults.add('open')
       expect(node.rdb.saveInBackground(() => expect.unreachable())).toBe(false)

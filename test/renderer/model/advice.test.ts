@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Shard, Topology, TopologyNode } from '../../../src-main/contract/model.ts'
 import { adviceFor, type AdviceScene } from '../../../src-renderer/model/advice.ts'
-import { sceneOf } from '../../../src-renderer/model/deed.ts'
+import { sceneOf } from '../../../src-renderer/model/action.ts'
 import { nodeId, sampleTopology, sandboxOf } from '../topology-samples.ts'
 
 const [A, B, C, A1, B1] = [0, 1, 2, 3, 4].map((number) => nodeId(number)) as [string, string, string, string, string]
@@ -28,11 +28,11 @@ describe('advice', () => {
 
   it('starts a node again that its sandbox has lost', () => {
     const sandbox = sandboxOf(6, [7000])
-    const start = { name: 'sandbox-start', act: { do: 'sandbox', sandboxId: sandbox.sandboxId, port: 7000, deed: 'restart' } }
+    const start = { name: 'sandbox-start', act: { do: 'sandbox', sandboxId: sandbox.sandboxId, port: 7000, action: 'restart' } }
     const failed = nodes(HEALTHY, { [A]: { health: 'fail' } })
-    expect(adviceFor({ ...sceneOf(failed, true, sandbox), labSlot: undefined })[0]?.deeds[0]).toEqual(start)
+    expect(adviceFor({ ...sceneOf(failed, true, sandbox), labSlot: undefined })[0]?.actions[0]).toEqual(start)
     const replaced = shards(failed, (shard) => (shard.letter === 'A' ? { primaryId: A1, replicaIds: [], formerPrimaryIds: [A] } : {}))
-    expect(adviceFor({ ...sceneOf(replaced, true, sandbox), labSlot: undefined }).map(({ name, deeds }) => [name, deeds[0]])).toEqual([['no-replica', start]])
+    expect(adviceFor({ ...sceneOf(replaced, true, sandbox), labSlot: undefined }).map(({ name, actions }) => [name, actions[0]])).toEqual([['no-replica', start]])
   })
 
   it('leaves a slot alone that the key-slot lab moves', () => {
@@ -58,7 +58,7 @@ describe('advice', () => {
 
 function about(topology: Topology, changes: Partial<AdviceScene> = {}): unknown[][] {
   const scene = { ...sceneOf(topology, true), labSlot: undefined, ...changes }
-  return adviceFor(scene).map(({ name, about: subject, deeds }) => [name, subject, deeds.map((deed) => ('act' in deed && deed.act.do === 'plan' ? deed.act.wanted : undefined))])
+  return adviceFor(scene).map(({ name, about: subject, actions }) => [name, subject, actions.map((action) => ('act' in action && action.act.do === 'plan' ? action.act.wanted : undefined))])
 }
 
 function nodes(topology: Topology, changes: Readonly<Record<string, Partial<TopologyNode>>>): Topology {

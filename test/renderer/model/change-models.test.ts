@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ChangeInfo, ChangePreview } from '../../../src-main/contract/trib.ts'
-import { effectsOf, graveDeedOf, type WantedChange } from '../../../src-renderer/model/change-effects.ts'
+import { effectsOf, graveActionOf, type WantedChange } from '../../../src-renderer/model/change-effects.ts'
 import { historyOf } from '../../../src-renderer/model/change-history.ts'
 import { canSlow, nextPace, shareDone } from '../../../src-renderer/model/change-progress.ts'
 import { runbook } from '../../../src-renderer/model/runbook.ts'
@@ -35,7 +35,7 @@ describe('what clients notice', () => {
   it.each<[WantedChange, string | undefined]>([
     [failover('takeover'), 'takeover'], [failover('force'), undefined], [{ kind: 'forget', nodeId: 'a' }, 'forget'], [{ kind: 'shrink', nodeIds: ['a'], shutdown: true }, 'shutdown'],
     [{ kind: 'del-node', nodeId: 'a' }, undefined], [{ kind: 'fix', givesUpLost: true }, 'givesUpLost'], [{ kind: 'rebalance' }, undefined],
-  ])('and what can not be taken back: %j', (wanted, deed) => expect(graveDeedOf(wanted)).toBe(deed))
+  ])('and what can not be taken back: %j', (wanted, action) => expect(graveActionOf(wanted)).toBe(action))
 })
 
 describe('the progress of a change', () => {

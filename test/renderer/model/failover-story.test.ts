@@ -41,7 +41,7 @@ describe('the story of a failover', () => {
   it('has who did what in each step, and when', () => {
     const story = latestFailover(entriesOf(...FAILOVER), 'mymaster')!
     expect(story).toMatchObject({ primary: ':7000', outcome: 'done', startedAtMs: 1000, endedAtMs: 2100 })
-    expect(FAILOVER_STEPS.map((step) => story.deeds[step].map(({ sentinel, whom }) => `${sentinel} ${whom}`))).toEqual([
+    expect(FAILOVER_STEPS.map((step) => story.actions[step].map(({ sentinel, whom }) => `${sentinel} ${whom}`))).toEqual([
       ['s1 :7000', 's2 :7000'],
       ['s2 :7000'],
       ['s2 s2', 's1 s2'],
@@ -85,6 +85,6 @@ describe('the story of a failover', () => {
     ).toBe('running')
     expect(latestFailover(entriesOf(...FAILOVER.slice(0, 7), gaveUp), 'mymaster')).toMatchObject({ outcome: 'gaveUp', gaveUp: { sentinel: 's2' } })
     const again = latestFailover(entriesOf(...FAILOVER.slice(0, 7), gaveUp, [9000, 's1', '+try-failover', primary(':7000')]), 'mymaster')!
-    expect([again.outcome, again.deeds.suspect.length, again.deeds.vote.length]).toEqual(['running', 2, 0])
+    expect([again.outcome, again.actions.suspect.length, again.actions.vote.length]).toEqual(['running', 2, 0])
   })
 })

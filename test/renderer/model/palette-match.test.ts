@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { searchWords } from '../../../src-renderer/i18n/deed-search.ts'
-import { deedsEn } from '../../../src-renderer/i18n/deeds-en.ts'
-import { deedsZh } from '../../../src-renderer/i18n/deeds-zh.ts'
-import type { DeedName } from '../../../src-renderer/model/deed.ts'
+import { searchWords } from '../../../src-renderer/i18n/action-search.ts'
+import { actionsEn } from '../../../src-renderer/i18n/actions-en.ts'
+import { actionsZh } from '../../../src-renderer/i18n/actions-zh.ts'
+import type { ActionName } from '../../../src-renderer/model/action.ts'
 import { bestMatches, matchScore } from '../../../src-renderer/model/palette-match.ts'
 
 describe('palette matching', () => {
@@ -21,7 +21,7 @@ describe('palette matching', () => {
     expect(bestMatches(items, 'ode')).toEqual([])
   })
 
-  const WANTED: readonly (readonly [DeedName, readonly string[]])[] = [
+  const WANTED: readonly (readonly [ActionName, readonly string[]])[] = [
     ['reshard', ['reshard', 'move slots', '重新分片', '迁移槽']],
     ['rebalance', ['rebalance', 'balance', '均衡', '重新均衡']],
     ['grow', ['scale out', 'add node', 'add shard', 'grow', '扩容', '添加节点']],
@@ -31,10 +31,10 @@ describe('palette matching', () => {
     ['repair', ['repair', 'fix', '修复']],
     ['add-replica', ['replica', 'add replica', 'slave', '副本', '添加副本']],
   ]
-  const everyName = Object.keys(deedsEn.deeds.commands) as DeedName[]
-  it.each([['English', deedsEn], ['Chinese', deedsZh]] as const)('finds in an %s page what people call it in either language', (_, words) => {
-    const commands = everyName.map((name) => ({ id: name, name: words.deeds.commands[name], words: searchWords(name) }))
-    for (const [deed, queries] of WANTED) for (const query of queries) expect(bestMatches(commands, query).slice(0, 4).map(({ id }) => id), query).toContain(deed)
+  const everyName = Object.keys(actionsEn.actions.commands) as ActionName[]
+  it.each([['English', actionsEn], ['Chinese', actionsZh]] as const)('finds in an %s page what people call it in either language', (_, words) => {
+    const commands = everyName.map((name) => ({ id: name, name: words.actions.commands[name], words: searchWords(name) }))
+    for (const [action, queries] of WANTED) for (const query of queries) expect(bestMatches(commands, query).slice(0, 4).map(({ id }) => id), query).toContain(action)
   })
 })
 

@@ -11,7 +11,7 @@ export interface PeopleKey {
   readonly commands: readonly Words[]
 }
 
-export interface PeopleWish {
+export interface PeopleOptions {
   /** Slots in which most of the keys are to be; the first few are the crowded ones. */
   readonly slots: readonly number[]
   /** How many databases there are. */
@@ -28,21 +28,21 @@ const MOST_IN_CROWD = 2500
 /** Some of them are large. */
 const MOST_OF_EVERY_KIND = 250
 
-/** Data as people have it: the same seed and wish give the same keys, their expiry times apart, which are drawn from `nowMs` on. */
-export function drawPeopleKeys(random: Seeded, wish: PeopleWish): PeopleKey[] {
-  const draws = new Draws(random, wish)
-  const keys = [...draws.sessions(Math.round(wish.keyCount * 0.3)), ...draws.crowds(Math.round(wish.keyCount * 0.5)), ...draws.caches(Math.round(wish.keyCount * 0.1)), ...draws.ofEveryKind(Math.min(Math.round(wish.keyCount * 0.1), MOST_OF_EVERY_KIND)), ...draws.large()]
+/** Data as people have it: the same seed and options give the same keys, their expiry times apart, which are drawn from `nowMs` on. */
+export function drawPeopleKeys(random: Seeded, options: PeopleOptions): PeopleKey[] {
+  const draws = new Draws(random, options)
+  const keys = [...draws.sessions(Math.round(options.keyCount * 0.3)), ...draws.crowds(Math.round(options.keyCount * 0.5)), ...draws.caches(Math.round(options.keyCount * 0.1)), ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MOST_OF_EVERY_KIND)), ...draws.large()]
   // A name drawn twice would be written over, or with another type's command.
   return [...new Map(keys.map((key) => [`${key.database} ${key.name.toString('latin1')}`, key])).values()]
 }
 
 class Draws {
   private readonly random: Seeded
-  private readonly wish: PeopleWish
+  private readonly options: PeopleOptions
 
-  constructor(random: Seeded, wish: PeopleWish) {
+  constructor(random: Seeded, options: PeopleOptions) {
     this.random = random
-    this.wish = wish
+    this.options = options
   }
 
   /** Logins that end by the second, a third of them within the next twenty. */
@@ -66,7 +66,7 @@ class Draws {
   /** Thousands of keys with one hash tag. */
   crowds(count: number): PeopleKey[] {
     const keys: PeopleKey[] = []
-    for (const slot of this.wish.slots) {
+    for (const slot of this.options.slots) {
       if (keys.length >= count) break
       keys.push(...this.crowd(tagOfSlot(slot), Math.min(count - keys.length, MOST_IN_CROWD)))
     }
@@ -85,7 +85,7 @@ class Draws {
   ofEveryKind(count: number): PeopleKey[] {
     return Array.from({ length: count }, (_, i) => {
       const name = this.anyName(i)
-      const commands = drawValue(this.random, name, this.wish.hasFieldExpiry)
+      const commands = drawValue(this.random, name, this.options.hasFieldExpiry)
       if (this.random.below(4) === 0) commands.push(['PEXPIREAT', name, this.expiry(200_000)])
       return this.key(name, commands)
     })
@@ -110,14 +110,14 @@ class Draws {
   }
 
   private tag(): string {
-    return tagOfSlot(this.random.pick(this.wish.slots))
+    return tagOfSlot(this.random.pick(this.options.slots))
   }
 
   private expiry(mostMs: number): number {
-    return this.wish.nowMs + 1000 + this.random.below(mostMs)
+    return this.options.nowMs + 1000 + this.random.below(mostMs)
   }
 
-  private key(name: Buffer, commands: readonly Words[], database = this.random.below(3) === 0 ? this.random.below(this.wish.databases) : 0): PeopleKey {
+  private key(name: Buffer, commands: readonly Words[], database = this.random.below(3) === 0 ? this.random.below(this.options.databases) : 0): PeopleKey {
     return { name, slot: keySlot(name.toString('latin1')), database, commands }
   }
 }

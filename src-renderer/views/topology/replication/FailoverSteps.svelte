@@ -1,7 +1,7 @@
 <script lang="ts">
   import Icon from '../../../components/Icon.svelte'
   import { eventText } from '../../../i18n/change-words.ts'
-  import { FAILOVER_STEPS, type Deed, type FailoverStep, type FailoverStory } from '../../../model/failover-story.ts'
+  import { FAILOVER_STEPS, type Action, type FailoverStep, type FailoverStory } from '../../../model/failover-story.ts'
   import { formatDuration } from '../../../model/quantities.ts'
   import { getApp } from '../../../state/app.svelte.ts'
 
@@ -9,12 +9,12 @@
   const { story }: { story: FailoverStory | undefined } = $props()
   const app = getApp()
   const text = $derived(app.messages.sentinels)
-  const reached = $derived(FAILOVER_STEPS.findLastIndex((step) => (story?.deeds[step].length ?? 0) > 0))
+  const reached = $derived(FAILOVER_STEPS.findLastIndex((step) => (story?.actions[step].length ?? 0) > 0))
   const title = $derived.by(() => {
     if (story === undefined) return text.story.none
     const { outcome, primary } = story
     if (outcome !== 'done') return text.story[outcome](primary)
-    return text.story.done(primary, story.deeds.switch[0]?.whom ?? '', formatDuration((story.endedAtMs ?? story.startedAtMs) - story.startedAtMs))
+    return text.story.done(primary, story.actions.switch[0]?.whom ?? '', formatDuration((story.endedAtMs ?? story.startedAtMs) - story.startedAtMs))
   })
 
   function stateOf(index: number): 'ahead' | 'now' | 'past' {
@@ -23,14 +23,14 @@
   }
 
   /** A sentinel suspects the primary, but votes for another sentinel. */
-  function textOf(step: FailoverStep, { sentinel, whom }: Deed): string {
+  function textOf(step: FailoverStep, { sentinel, whom }: Action): string {
     const names = ['vote', 'choose', 'promote', 'switch'].includes(step)
-    return names ? text.deed.whom(portOf(sentinel), portOf(whom)) : text.deed.plain(portOf(sentinel))
+    return names ? text.action.whom(portOf(sentinel), portOf(whom)) : text.action.plain(portOf(sentinel))
   }
 
   const hosts = $derived(
     new Set(
-      FAILOVER_STEPS.flatMap((step) => story?.deeds[step].flatMap(({ sentinel, whom }) => [sentinel, whom]) ?? []).map((address) =>
+      FAILOVER_STEPS.flatMap((step) => story?.actions[step].flatMap(({ sentinel, whom }) => [sentinel, whom]) ?? []).map((address) =>
         address.slice(0, address.lastIndexOf(':')),
       ),
     ),
@@ -49,19 +49,19 @@
     </p>{/if}
   <ol>
     {#each FAILOVER_STEPS as step, index (step)}
-      {@const deeds = story?.deeds[step] ?? []}
+      {@const actions = story?.actions[step] ?? []}
       <li class={stateOf(index)} data-testid="failover-{step}" data-state={stateOf(index)}>
         <b>
           <span class="mark">
             {#if stateOf(index) === 'past'}<Icon name="done" size={12} />{:else}{index + 1}{/if}
           </span>{text.steps[step]}
         </b>
-        {#if deeds.length > 0}
+        {#if actions.length > 0}
           <ul>
-            {#each deeds as deed (deed.sentinel)}
+            {#each actions as action (action.sentinel)}
               <li>
-                <span class="mono">{textOf(step, deed)}</span><small>
-                  {text.story.since(formatDuration(deed.atMs - (story?.startedAtMs ?? deed.atMs)))}
+                <span class="mono">{textOf(step, action)}</span><small>
+                  {text.story.since(formatDuration(action.atMs - (story?.startedAtMs ?? action.atMs)))}
                 </small>
               </li>
             {/each}

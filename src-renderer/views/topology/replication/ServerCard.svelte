@@ -11,7 +11,7 @@
   import { formatAddress } from '../../../model/shard-groups.ts'
   import { labelWidth, shortenLeft } from '../../../model/text-width.ts'
   import { getApp } from '../../../state/app.svelte.ts'
-  import { openDeedMenu } from '../../deeds/deed-menu.ts'
+  import { openActionMenu } from '../../actions/action-menu.ts'
 
   interface Props {
     card: TreeCard
@@ -71,7 +71,7 @@
   style:height="{card.height}px"
   onclick={() => app.selection.node(node.nodeId)}
   ondblclick={openTerminal}
-  {@attach opensMenu((at, opener) => openDeedMenu({ nodeId: node.nodeId }, at, opener, app))}
+  {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener, app))}
 >
   <span class="badge">{isPrimary ? (shard?.letter ?? '?') : card.number}</span>
   <strong class="mono truncate">{name}</strong>

@@ -1,16 +1,16 @@
-import { moveRange } from '../../model/deed-plans.ts'
+import { moveRange } from '../../model/action-plans.ts'
 import type { Point } from '../../model/geometry.ts'
 import type { SlotRange } from '../../model/slot-ranges.ts'
 import type { App } from '../../state/app.svelte.ts'
-import { loadFor } from '../deeds/carried.ts'
-import { openDeedMenu } from '../deeds/deed-menu.ts'
-import { sceneIn } from '../deeds/run-deed.ts'
+import { loadFor } from '../actions/carried.ts'
+import { openActionMenu } from '../actions/action-menu.ts'
+import { sceneIn } from '../actions/run-action.ts'
 
 /** Drags slots to another shard: to its place in the bar, or to any of its slots on the map. */
 export function carrySlots(event: PointerEvent, [first, last]: SlotRange, app: App, places: { readonly ownerAt: (at: Point) => string | undefined; readonly tapped: () => void }): void {
   const load = () => {
     const scene = sceneIn(app)
-    return scene && loadFor(moveRange([first, last], scene), app.messages.deeds.slotRange(first, last), app, places.ownerAt)
+    return scene && loadFor(moveRange([first, last], scene), app.messages.actions.slotRange(first, last), app, places.ownerAt)
   }
   app.carrying.grab(event, { load, tapped: places.tapped })
 }
@@ -19,5 +19,5 @@ export function carrySlots(event: PointerEvent, [first, last]: SlotRange, app: A
 export function openSlotMenu(letter: string, range: SlotRange, at: Point, opener: Element, app: App): void {
   const scene = sceneIn(app)
   const move = scene && moveRange(range, scene)
-  openDeedMenu({ letter }, at, opener, app, move === undefined ? [] : [move])
+  openActionMenu({ letter }, at, opener, app, move === undefined ? [] : [move])
 }

@@ -1,37 +1,37 @@
 import type { NodeAddress, Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
-import { type Act, type Choice, type Deed, type DeedName, isWell, type Scene, slotsOf, type WantedChange } from './deed.ts'
+import { type Act, type Choice, type Action, type ActionName, isWell, type Scene, slotsOf, type WantedChange } from './action.ts'
 import { SLOT_COUNT, type SlotRange } from './slot-ranges.ts'
 
-/* Each deed with its plan, or with the reason why there can't be one. */
+/* Each action with its plan, or with the reason why there can't be one. */
 
 export function plan(wanted: WantedChange): Act {
   return { do: 'plan', wanted }
 }
 
 /** Moves these slots, whoever has them, to a primary that does not have all of them already. */
-export function moveRange(range: SlotRange, scene: Scene): Deed | undefined {
+export function moveRange(range: SlotRange, scene: Scene): Action | undefined {
   if (!scene.mayChange || scene.topology.kind !== 'cluster') return undefined
   const [first, last] = range
   const hasAll = ({ slotRanges }: Shard): boolean => slotRanges.some((own) => own[0] <= first && last <= own[1])
   return choosePrimary('move-range', scene, (shard) => !hasAll(shard), (to) => ({ kind: 'move-slots', ranges: [[first, last]], to }))
 }
 
-export function handSlots({ primaryId, slotCount }: Shard, scene: Scene): Deed {
+export function handSlots({ primaryId, slotCount }: Shard, scene: Scene): Action {
   return choosePrimary('hand-slots', scene, (shard) => shard.primaryId !== primaryId, (to) => ({ kind: 'reshard', slotCount, from: [primaryId], to }))
 }
 
-export function replicate(node: TopologyNode, scene: Scene): Deed {
+export function replicate(node: TopologyNode, scene: Scene): Action {
   return choosePrimary('replicate', scene, ({ primaryId }) => primaryId !== node.nodeId && primaryId !== node.primaryId, (primaryId) => ({ kind: 'replicate', nodeId: node.nodeId, primaryId }))
 }
 
-function choosePrimary(name: DeedName, { working }: Scene, fits: (shard: Shard) => boolean, wanted: (nodeId: string) => WantedChange): Deed {
+function choosePrimary(name: ActionName, { working }: Scene, fits: (shard: Shard) => boolean, wanted: (nodeId: string) => WantedChange): Action {
   const shards = working.filter(fits)
   if (shards.length === 0) return { name, whyNot: 'no-other-primary' }
   return { name, act: { do: 'choose', among: () => shards.map(({ primaryId }) => ({ nodeId: primaryId, act: plan(wanted(primaryId)) })) } }
 }
 
 /** Gives a node's slots to all others in equal parts, or to an empty one if no other has any. */
-export function spreadSlots({ nodeId }: TopologyNode, scene: Scene): Deed {
+export function spreadSlots({ nodeId }: TopologyNode, scene: Scene): Action {
   const name = 'spread-slots'
   const others = scene.working.filter(({ primaryId }) => primaryId !== nodeId)
   if (others.some(({ slotCount }) => slotCount > 0)) return { name, act: plan({ kind: 'rebalance', weights: [`${nodeId}=0`] }) }
@@ -40,14 +40,14 @@ export function spreadSlots({ nodeId }: TopologyNode, scene: Scene): Deed {
 }
 
 /** @param primaryId without it, the primary with the fewest replicas gets one more */
-export function addReplica({ sandbox, working }: Scene, primaryId?: string): Deed {
+export function addReplica({ sandbox, working }: Scene, primaryId?: string): Action {
   const wanted = ([newcomer]: readonly NodeAddress[]): WantedChange => ({ kind: 'add-node', host: newcomer!.host, port: newcomer!.port, asReplica: true, ...(primaryId === undefined ? {} : { primaryId }) })
   const needy = primaryId ?? working.toSorted((a, b) => a.replicaIds.length - b.replicaIds.length)[0]?.primaryId
   return { name: 'add-replica', act: { do: 'join', isOne: true, wanted, ...(sandbox === undefined || needy === undefined ? {} : { starter: { sandboxId: sandbox.sandboxId, primaryId: needy } }) } }
 }
 
 /** Fails over to the replica that has missed least. */
-export function handOver(shard: Shard | undefined, scene: Scene): Deed {
+export function handOver(shard: Shard | undefined, scene: Scene): Action {
   const lag = ({ replicationLagBytes = Number.MAX_SAFE_INTEGER }: TopologyNode): number => replicationLagBytes
   const replicas = (shard?.replicaIds ?? []).map((id) => scene.nodes.get(id)).filter((node) => node?.health === 'ok').filter((node) => node !== undefined)
   const best = replicas.toSorted((a, b) => lag(a) - lag(b))[0]
@@ -63,14 +63,14 @@ export function failover(replica: TopologyNode, { nodes, topology, working }: Sc
   return plan({ kind: 'failover', nodeId: replica.nodeId, mode })
 }
 
-export function removeNode({ nodeId }: TopologyNode, scene: Scene): Deed {
+export function removeNode({ nodeId }: TopologyNode, scene: Scene): Action {
   const isServing = slotsOf(nodeId, scene) > 0
   if (isServing && !canTakeSlotsOf(nodeId, scene)) return { name: 'remove-node', whyNot: 'no-other-primary' }
   return { name: 'remove-node', act: plan({ kind: 'del-node', nodeId, ...(isServing ? { drain: true } : {}) }) }
 }
 
 /** Removes a shard's primary and replicas. Those that are gone already can only be forgotten. */
-export function removeShard(shard: Shard, scene: Scene): Deed {
+export function removeShard(shard: Shard, scene: Scene): Action {
   const there = [shard.primaryId, ...shard.replicaIds].filter((id) => {
     const node = scene.nodes.get(id)
     return node !== undefined && isWell(node)
@@ -82,7 +82,7 @@ function canTakeSlotsOf(nodeId: string, { working }: Scene): boolean {
   return working.some(({ primaryId, slotCount }) => primaryId !== nodeId && slotCount > 0)
 }
 
-export function forget({ nodeId }: TopologyNode, scene: Scene): Deed {
+export function forget({ nodeId }: TopologyNode, scene: Scene): Action {
   return slotsOf(nodeId, scene) > 0 ? { name: 'forget', whyNot: 'has-slots' } : { name: 'forget', act: plan({ kind: 'forget', nodeId }) }
 }
 
@@ -93,21 +93,21 @@ export function growBy(newcomers: readonly NodeAddress[], { shards }: Topology):
   return { kind: 'grow', nodes: newcomers.map(({ host, port }) => ({ host, port })), replicas: newcomers.length % (replicas + 1) === 0 ? replicas : 0 }
 }
 
-export function grow({ topology, sandbox }: Scene): Deed {
+export function grow({ topology, sandbox }: Scene): Action {
   const starter = sandbox === undefined ? {} : { starter: { sandboxId: sandbox.sandboxId, primaryId: undefined } }
   return { name: 'grow', act: { do: 'join', isOne: false, wanted: (newcomers) => growBy(newcomers, topology), ...starter } }
 }
 
-export function shrink(scene: Scene): Deed {
+export function shrink(scene: Scene): Action {
   const choices = scene.working.flatMap((shard): Choice[] => {
-    const deed = removeShard(shard, scene)
-    return 'act' in deed ? [{ nodeId: shard.primaryId, act: deed.act }] : []
+    const action = removeShard(shard, scene)
+    return 'act' in action ? [{ nodeId: shard.primaryId, act: action.act }] : []
   })
   return choices.length === 0 ? { name: 'shrink', whyNot: 'no-other-primary' } : { name: 'shrink', act: { do: 'choose', among: () => choices } }
 }
 
 /** Nodes that have no slots yet get their share, too. */
-export function rebalance({ working }: Scene): Deed {
+export function rebalance({ working }: Scene): Action {
   if (working.length < 2) return { name: 'rebalance', whyNot: 'no-other-primary' }
   return { name: 'rebalance', act: plan({ kind: 'rebalance', ...(working.some(({ slotCount }) => slotCount === 0) ? { useEmptyPrimaries: true } : {}) }) }
 }
@@ -116,7 +116,7 @@ export function rebalance({ working }: Scene): Deed {
 const A_FEW_SLOTS = 1000
 
 /** Fills up the shard with the fewest slots from all others. */
-export function reshard({ working }: Scene): Deed {
+export function reshard({ working }: Scene): Action {
   const [least, ...others] = working.toSorted((a, b) => a.slotCount - b.slotCount)
   const there = others.reduce((sum, { slotCount }) => sum + slotCount, 0)
   if (least === undefined || there === 0) return { name: 'reshard', whyNot: 'no-other-primary' }

@@ -1,7 +1,7 @@
 /* English: what can be done to a cluster, a shard and a node. */
 
-export const deedsEn = {
-  deeds: {
+export const actionsEn = {
+  actions: {
     button: 'Actions',
     actionsFor: (what: string) => `Actions for ${what}`,
     /** In the menu of a node or a shard. */

@@ -1,11 +1,11 @@
-import type { deedsEn } from './deeds-en.ts'
+import type { actionsEn } from './actions-en.ts'
 import type { Wording } from './en.ts'
 import { listZh } from './forms-zh.ts'
 
 /* 简体中文：可以对集群、分片和节点做什么。 */
 
-export const deedsZh: Wording<typeof deedsEn> = {
-  deeds: {
+export const actionsZh: Wording<typeof actionsEn> = {
+  actions: {
     button: '操作',
     actionsFor: (what) => `${what} 的操作`,
     names: {

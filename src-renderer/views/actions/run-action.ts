@@ -1,12 +1,12 @@
 import type { NodeAddress } from '../../../src-main/contract/model.ts'
 import { parseAddressList } from '../../model/address-input.ts'
-import type { Act, Choice, Deed, Joining, Scene } from '../../model/deed.ts'
-import { sceneOf } from '../../model/deed.ts'
+import type { Act, Choice, Action, Joining, Scene } from '../../model/action.ts'
+import { sceneOf } from '../../model/action.ts'
 import { formatAddress } from '../../model/shard-groups.ts'
 import { formatShare } from '../../model/slot-ranges.ts'
 import type { App } from '../../state/app.svelte.ts'
 import type { PaletteCommand } from '../../state/palette-command.ts'
-import { DEED_ICONS } from './deed-icons.ts'
+import { ACTION_ICONS } from './action-icons.ts'
 
 /** The selected cluster as it is now. Nothing can be changed while it is silent or while the page shows its past. */
 export function sceneIn(app: App): Scene | undefined {
@@ -16,9 +16,9 @@ export function sceneIn(app: App): Scene | undefined {
   return sceneOf(topology, !connection.readOnly && connection.status === 'open' && timeLine.pictureOf(connection.connectionId) === undefined, sandboxes.ofConnection(connection.connectionId))
 }
 
-/** Shows the plan of a deed, after asking for what is missing, or does what changes no cluster. */
-export function runDeed(deed: Deed, app: App, title = app.messages.deeds.commands[deed.name]): void {
-  if ('act' in deed) run(deed.act, app, title)
+/** Shows the plan of an action, after asking for what is missing, or does what changes no cluster. */
+export function runAction(action: Action, app: App, title = app.messages.actions.commands[action.name]): void {
+  if ('act' in action) run(action.act, app, title)
 }
 
 export function run(act: Act, app: App, title: string): void {
@@ -39,7 +39,7 @@ export function run(act: Act, app: App, title: string): void {
 }
 
 function askForNode(choices: readonly Choice[], app: App, title: string): void {
-  const text = app.messages.deeds
+  const text = app.messages.actions
   app.layout.ask({ title, placeholder: text.chooseNode, none: text.noNode, answers: answersFor(choices, app, title) })
 }
 
@@ -63,7 +63,7 @@ function answersFor(choices: readonly Choice[], app: App, title: string): Palett
 }
 
 function askForAddress(joining: Joining, app: App, title: string): void {
-  const text = app.messages.deeds
+  const text = app.messages.actions
   app.layout.ask({
     title,
     placeholder: joining.isOne ? text.addresses : text.severalAddresses,
@@ -73,7 +73,7 @@ function askForAddress(joining: Joining, app: App, title: string): void {
     read: (typed) => {
       const newcomers = newcomersIn(typed)
       if (newcomers === undefined || (joining.isOne && newcomers.length > 1)) return undefined
-      return { name: text.add(newcomers.map(formatAddress).join(', ')), icon: DEED_ICONS.grow, run: () => app.proposeChange(joining.wanted(newcomers)) }
+      return { name: text.add(newcomers.map(formatAddress).join(', ')), icon: ACTION_ICONS.grow, run: () => app.proposeChange(joining.wanted(newcomers)) }
     },
   })
 }
@@ -97,12 +97,12 @@ function talkTo({ node, command }: Extract<Act, { do: 'terminal' }>, app: App): 
 }
 
 /** A killed node loses what only it has, unless its sandbox keeps all data. */
-function actOnNode({ sandboxId, port, deed }: Extract<Act, { do: 'sandbox' }>, app: App): void {
-  const run = (): void => void app.actOnSandboxNode(sandboxId, port, deed)
+function actOnNode({ sandboxId, port, action }: Extract<Act, { do: 'sandbox' }>, app: App): void {
+  const run = (): void => void app.actOnSandboxNode(sandboxId, port, action)
   const sandbox = app.sandboxes.list.find((each) => each.sandboxId === sandboxId)
-  if (sandbox?.keepsData !== false || deed !== 'kill') return run()
-  const text = app.messages.nodeDeeds[deed]
-  app.layout.confirm({ title: `${text}${app.messages.app.colon}${port}`, lead: app.messages.deeds.losesKeys, deed: text, run })
+  if (sandbox?.keepsData !== false || action !== 'kill') return run()
+  const text = app.messages.nodeActions[action]
+  app.layout.confirm({ title: `${text}${app.messages.app.colon}${port}`, lead: app.messages.actions.losesKeys, action: text, run })
 }
 
 /** The inspector shows what a check finds while nothing is selected. */

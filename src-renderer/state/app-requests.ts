@@ -1,10 +1,10 @@
-import type { AppWish } from '../../src-main/contract/app.ts'
+import type { AppRequest } from '../../src-main/contract/app.ts'
 import type { App } from './app.svelte.ts'
 
 /** Does what the desktop around the page asks for: its menu, links and files that were opened with the app. */
-export function grantWish(wish: AppWish, app: App): void {
+export function runRequest(request: AppRequest, app: App): void {
   const { layout, connections } = app
-  switch (wish.kind) {
+  switch (request.kind) {
     case 'start-sandbox':
       return void app.startSandbox()
     case 'connect':
@@ -16,10 +16,10 @@ export function grantWish(wish: AppWish, app: App): void {
       // Without a cluster there is nothing to talk to, and the page says how to get one.
       return connections.selected === undefined ? layout.showDock('terminal') : app.openTerminal(connections.selected)
     case 'open-address':
-      return layout.openConnect({ address: wish.address })
+      return layout.openConnect({ address: request.address })
     case 'remember':
       return app.rememberForGood()
     case 'import':
-      return layout.importTexts([wish.text])
+      return layout.importTexts([request.text])
   }
 }

@@ -1,7 +1,7 @@
 import type { IconName } from '../../components/icons.ts'
-import type { DeedName } from '../../model/deed.ts'
+import type { ActionName } from '../../model/action.ts'
 
-export const DEED_ICONS: Readonly<Record<DeedName, IconName>> = {
+export const ACTION_ICONS: Readonly<Record<ActionName, IconName>> = {
   'sandbox-start': 'play',
   'sandbox-restart': 'restart',
   'sandbox-shutdown': 'stop',

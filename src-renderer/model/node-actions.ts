@@ -1,12 +1,12 @@
 import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { SandboxInfo, SandboxNodeInfo } from '../../src-main/contract/model.ts'
 
-export type NodeDeed = CallArgument<'sandbox.node'>['deed']
+export type NodeAction = CallArgument<'sandbox.node'>['action']
 
 /** What can be done to a sandbox's node as it is now, the most usual first. Built-in nodes share a process, so they can't be paused. */
-export function nodeDeeds({ status, engine }: Pick<SandboxInfo, 'status' | 'engine'>, node: SandboxNodeInfo): readonly NodeDeed[] {
+export function nodeActions({ status, engine }: Pick<SandboxInfo, 'status' | 'engine'>, node: SandboxNodeInfo): readonly NodeAction[] {
   if (status !== 'ready' || node.status === 'starting') return []
-  const removal: readonly NodeDeed[] = node.membership === 'member' ? [] : ['remove']
+  const removal: readonly NodeAction[] = node.membership === 'member' ? [] : ['remove']
   if (node.status === 'paused') return ['resume', 'kill', ...removal]
   if (node.status !== 'running') return ['restart', ...removal]
   return ['restart', 'shutdown', 'kill', ...(engine === 'embedded' ? [] : ['pause'] as const), ...removal]

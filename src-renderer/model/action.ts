@@ -1,6 +1,6 @@
 import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { NodeAddress, SandboxInfo, Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
-import type { NodeDeed } from './node-deeds.ts'
+import type { NodeAction } from './node-actions.ts'
 import { shardsByNode } from './shard-groups.ts'
 
 /* What can be done to a cluster, a shard or a node, as data. */
@@ -8,10 +8,10 @@ import { shardsByNode } from './shard-groups.ts'
 export type WantedChange = CallArgument<'trib.plan'>['wanted']
 
 /** `start` is `restart` for a node that has ended. */
-export type SandboxDeedName = `sandbox-${NodeDeed | 'start'}`
+export type SandboxActionName = `sandbox-${NodeAction | 'start'}`
 
-export type DeedName =
-  | SandboxDeedName
+export type ActionName =
+  | SandboxActionName
   | 'terminal'
   /** A node's slots go to all others. */
   | 'spread-slots'
@@ -49,7 +49,7 @@ export type Act =
   | { readonly do: 'choose'; readonly among: () => readonly Choice[] }
   /** Asks for servers first, which run and are empty. */
   | Joining
-  | { readonly do: 'sandbox'; readonly sandboxId: string; readonly port: number; readonly deed: NodeDeed }
+  | { readonly do: 'sandbox'; readonly sandboxId: string; readonly port: number; readonly action: NodeAction }
   /** Opens a terminal, and types a command there if there is one. */
   | { readonly do: 'terminal'; readonly node: NodeAddress; readonly command?: string }
   | { readonly do: 'check' }
@@ -69,9 +69,9 @@ export interface Choice {
 
 export type WhyNot = 'no-other-primary' | 'no-replica' | 'has-slots'
 
-export type Deed = { readonly name: DeedName; readonly act: Act } | { readonly name: DeedName; readonly whyNot: WhyNot }
+export type Action = { readonly name: ActionName; readonly act: Act } | { readonly name: ActionName; readonly whyNot: WhyNot }
 
-/** A cluster as the deeds look at it. */
+/** A cluster as the actions look at it. */
 export interface Scene {
   readonly topology: Topology
   /** False for a read-only connection, and for a picture of the past. */

@@ -1,9 +1,9 @@
-import type { DeedName } from '../model/deed.ts'
-import { deedsEn } from './deeds-en.ts'
-import { deedsZh } from './deeds-zh.ts'
+import type { ActionName } from '../model/action.ts'
+import { actionsEn } from './actions-en.ts'
+import { actionsZh } from './actions-zh.ts'
 
-/** What people type who look for a deed, in any language: other tools' words above all. */
-const ALSO_CALLED: Readonly<Record<DeedName, readonly string[]>> = {
+/** What people type who look for an action, in any language: other tools' words above all. */
+const ALSO_CALLED: Readonly<Record<ActionName, readonly string[]>> = {
   'sandbox-start': ['start', 'recover', 'bring back', '启动', '恢复'],
   'sandbox-restart': ['reboot', '重启'],
   'sandbox-shutdown': ['stop', 'shutdown', 'halt', '停止', '关闭', '停掉'],
@@ -38,7 +38,7 @@ const ALSO_CALLED: Readonly<Record<DeedName, readonly string[]>> = {
   'sentinel-failover': ['failover', 'promote', 'switchover', '故障转移', '主从切换'],
 }
 
-/** All words by which the palette finds a deed, whatever language the page has. */
-export function searchWords(name: DeedName): readonly string[] {
-  return [...ALSO_CALLED[name], deedsEn.deeds.commands[name], deedsZh.deeds.commands[name]]
+/** All words by which the palette finds an action, whatever language the page has. */
+export function searchWords(name: ActionName): readonly string[] {
+  return [...ALSO_CALLED[name], actionsEn.actions.commands[name], actionsZh.actions.commands[name]]
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SandboxNodeInfo } from '../../../src-main/contract/model.ts'
-import { nodeDeeds, replicasEach } from '../../../src-renderer/model/node-deeds.ts'
+import { nodeActions, replicasEach } from '../../../src-renderer/model/node-actions.ts'
 
 const node = (change: Partial<SandboxNodeInfo> = {}): SandboxNodeInfo => ({ nodeId: 'a', host: '127.0.0.1', port: 7000, role: 'primary', membership: 'member', status: 'running', reason: undefined, ...change })
 const replica = node({ role: 'replica' })
@@ -14,9 +14,9 @@ describe('what can be done to a node of a sandbox', () => {
     ['embedded', node({ status: 'starting' }), []],
     ['embedded', node({ membership: 'waiting' }), ['restart', 'shutdown', 'kill', 'remove']],
     ['embedded', node({ membership: 'left', status: 'stopped' }), ['restart', 'remove']],
-  ] as const)('%s, %o', (engine, of, deeds) => {
-    expect(nodeDeeds({ status: 'ready', engine }, of)).toEqual(deeds)
-    expect(nodeDeeds({ status: 'stopping', engine }, of)).toEqual([])
+  ] as const)('%s, %o', (engine, of, actions) => {
+    expect(nodeActions({ status: 'ready', engine }, of)).toEqual(actions)
+    expect(nodeActions({ status: 'stopping', engine }, of)).toEqual([])
   })
 })
 

@@ -1,0 +1,45 @@
+import { actionText } from '../../i18n/action-words.ts'
+import type { Point } from '../../model/geometry.ts'
+import type { Action, ActionName } from '../../model/action.ts'
+import { nodeActions, shardActions } from '../../model/actions.ts'
+import { formatAddress } from '../../model/shard-groups.ts'
+import type { App } from '../../state/app.svelte.ts'
+import type { MenuEntry } from '../../state/menu.svelte.ts'
+import { ACTION_ICONS } from './action-icons.ts'
+import { runAction, sceneIn } from './run-action.ts'
+
+/** A node or a shard. */
+export type Subject = { readonly nodeId: string } | { readonly letter: string }
+
+/** A line is drawn above them. */
+const APART: ReadonlySet<ActionName> = new Set(['remove-node', 'remove-shard', 'terminal', 'sandbox-start', 'sandbox-restart', 'sandbox-resume'])
+
+export function actionsOf(subject: Subject, app: App): { readonly label: string; readonly actions: readonly Action[] } | undefined {
+  const scene = sceneIn(app)
+  if (scene === undefined) return undefined
+  if ('nodeId' in subject) {
+    const node = scene.nodes.get(subject.nodeId)
+    return node && { label: formatAddress(node), actions: nodeActions(node, scene) }
+  }
+  const shard = scene.topology.shards.find(({ letter }) => letter === subject.letter)
+  return shard && { label: app.messages.inspector.shard(shard.letter), actions: shardActions(shard, scene) }
+}
+
+/** Opens the menu of a node or a shard. @param more entries that only this place has */
+export function openActionMenu(subject: Subject, at: Point, opener: Element, app: App, more: readonly Action[] = []): void {
+  const found = actionsOf(subject, app)
+  if (found !== undefined) app.menu.open({ label: found.label, entries: [...more, ...found.actions].map((action) => entryOf(action, found.label, app)), at, opener })
+}
+
+function entryOf(action: Action, about: string, app: App): MenuEntry {
+  const text = app.messages.actions
+  const label = actionText(action.name, app.messages)
+  return {
+    id: action.name,
+    label,
+    icon: ACTION_ICONS[action.name],
+    whyNot: 'whyNot' in action ? text.whyNot[action.whyNot] : undefined,
+    isApart: APART.has(action.name),
+    run: () => runAction(action, app, `${about} · ${label}`),
+  }
+}
