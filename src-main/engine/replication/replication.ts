@@ -83,10 +83,10 @@ export class Replication {
 
   /**
    * The offset that a cluster may rely on: 0 while the data is being replaced or is known to be incomplete
-   * (replicationGetSlaveOffset without a cached master).
+   * (replicationGetSlaveOffset without a cached master). While a snapshot is only on its way, the old data is still there and counts.
    */
   get dataOffset(): bigint {
-    return this.loading || this.session?.state === 'sync' || this.dataFlaw !== undefined ? 0n : this.offset
+    return this.loading || this.dataFlaw !== undefined ? 0n : this.offset
   }
 
   /** Why this replica is known to lack data of its primary, in words. It must then not take the primary's place. */

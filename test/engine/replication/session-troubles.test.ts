@@ -114,6 +114,21 @@ describe('a replica that cannot reach its primary', () => {
   })
 })
 
+describe('a replica that has to copy everything again', () => {
+  it('tells its cluster the offset of its old data until it begins to load the new', () => {
+    const scene = synced()
+    const { network, node, link, links } = scene
+    link.socket.destroy()
+    network.time.pass(1000)
+    shakeHands(scene)
+    links.at(-1)!.write(`+FULLRESYNC ${ID} 900\r\n`)
+    expect(replicationInfo(node.replication, { clock: network.time, config: node.config })).toContain('master_sync_in_progress:1')
+    expect(node.replication.dataOffset).toBe(100n)
+    links.at(-1)!.write(`$${FILE.length}\r\n${FILE}`)
+    expect(node.replication.dataOffset).toBe(900n)
+  })
+})
+
 describe('a replica that cannot follow what it is sent', () => {
   it.each([
     [[['SET', 'k']], "The primary's command 'SET' cannot be followed: ERR wrong number of arguments for 'set' command"],
