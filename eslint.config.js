@@ -42,7 +42,7 @@ const everywhere = [noDefaultExport, ...textFunctions, spreadNumbers]
 const svelteConfigs = svelte.configs.recommended.map((config) => (config.rules !== undefined && config.files === undefined ? { ...config, files: ['src-renderer/**'] } : config))
 
 export default ts.config(
-  { ignores: ['.cache/', 'out/', 'dist/', 'node_modules/', 'coverage/', 'test/e2e/results/'] },
+  { ignores: ['.cache/', '.svelte-check/', 'out/', 'dist/', 'node_modules/', 'coverage/', 'test/e2e/results/'] },
   js.configs.recommended,
   ...ts.configs.recommended,
   ...svelteConfigs,

@@ -58,7 +58,7 @@ function optionsFor(drawn: readonly Passage[]): Options {
     dryRunTimeoutMinutes: 60,
     tempDirName: '.cache/stryker',
     cleanTempDir: 'always',
-    ignorePatterns: ['.cache', 'out', 'dist', 'coverage'],
+    ignorePatterns: ['.cache', '.svelte-check', 'out', 'dist', 'coverage'],
     reporters: ['progress-append-only'],
     allowConsoleColors: false,
   }
