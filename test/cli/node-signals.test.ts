@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { afterEach, describe, expect, it } from 'vitest'
 import { freePorts } from '../support/free-ports.ts'
+import { builtSlotscope } from '../support/program.ts'
 import { until } from '../support/until.ts'
 
 interface NodeProcess {
@@ -19,7 +20,7 @@ const cleanups: (() => void)[] = []
 
 async function start(args: readonly string[], folder = mkdtempSync(join(tmpdir(), 'slotscope-signals-'))): Promise<NodeProcess> {
   const [port] = (await freePorts(1)) as [number]
-  const child = spawn(process.execPath, [join(import.meta.dirname, 'node-process.ts'), '--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--enable-debug-command', 'yes', ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const child = spawn(process.execPath, [builtSlotscope(), 'node', '--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--enable-debug-command', 'yes', ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
   let output = ''
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk))
   const ended = new Promise<number | null>((resolve) => child.once('exit', (code) => resolve(code)))
