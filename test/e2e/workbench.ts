@@ -7,6 +7,9 @@ import { launchChromium, type Look, openPage, terminalText } from '../support/br
 import { type Running, startSlotscope } from '../support/program.ts'
 import { until } from '../support/until.ts'
 
+/** It takes a second, and half a minute beside several browsers on a busy machine. */
+const SANDBOX_START_MS = 75_000
+
 /** The product as a first visitor meets it: one command, one URL, a browser. */
 export class Workbench {
   app: Running
@@ -75,7 +78,9 @@ export async function startSandbox(page: Page, firstPort?: number): Promise<numb
     await page.getByTestId('start-dialog').getByLabel('First port').fill(String(firstPort))
     await page.getByTestId('start-dialog-submit').click()
   }
-  await page.getByTestId('sandbox-ready').first().waitFor({ timeout: 30_000 })
+  await page.getByTestId('sandbox-ready').first().waitFor({ timeout: SANDBOX_START_MS }).catch(async (cause: unknown) => {
+    throw new Error(`No sandbox is ready. The page says: ${await page.locator('body').innerText()}`, { cause })
+  })
   await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
   const marks = await page.locator('[data-testid^=node-health-]').evaluateAll((elements) => elements.map((element) => element.getAttribute('data-testid')!))
   return [...new Set(marks.map((mark) => Number(mark.split('-').at(-1))))].sort((a, b) => a - b)
