@@ -169,9 +169,14 @@ export class NodeConnection {
     if (this.failure) throw this.failure
     const refusal = this.guard?.refusal(this.address, args)
     if (refusal !== undefined) return onReply({ type: 'error', message: refusal })
+    this.listen(onReply)
+    this.write(args)
+  }
+
+  /** From now on, replies that no command waits for go to `onReply`. */
+  listen(onReply: (value: RespValue) => void): void {
     this.stream = onReply
     this.owedBeforeStream = this.waiting.reduce((sum, { missing }) => sum + missing, 0)
-    this.write(args)
   }
 
   /** Ends the stream. Replies belong to commands again. */

@@ -18,6 +18,17 @@ export interface ServerFacts {
   readonly waitsForReplicas: boolean
   /** Whether a replica that takes over deletes keys of slots that others serve. Valkey 9 does, and other forks might. */
   readonly dropsStrays: boolean
+  /**
+   * Whether it takes a slot for its own as soon as the node that it imports the slot from sends a packet without a claim to it. Valkey 8 and
+   * later do (clusterUpdateSlotsConfigWith), and other forks might.
+   */
+  readonly takesUnclaimedImports: boolean
+  /**
+   * Whether a doubt about a slot's owner outlasts that owner. A node marks a slot when a packet of its owner doesn't claim it, and then
+   * accepts any claim to it, whatever its epoch. Redis 7.0.12 to 7.2.1 keep the mark when they get the slot themselves (redis#12564). One late
+   * packet of the old owner then takes the slot back, and the new owner deletes its keys.
+   */
+  readonly keepsDoubts: boolean
   /** Whether it is an embedded node. */
   readonly isOurs: boolean
 }
@@ -45,12 +56,15 @@ export function readServerFacts(infoServer: string): ServerFacts {
   const isFork = [...fields.keys()].some((field) => field.endsWith('_version') && !VERSIONS.has(field))
   const isRedisOrOurs = fields.has('redis_version') && NAMES.has(fields.get('server_name')) && !isFork
   const isOldValkey = (versionNumber(fields.get('valkey_version')) ?? Infinity) < 9_000_000
+  const redisVersion = versionNumber(fields.get('redis_version'))
   return {
-    redisVersion: versionNumber(fields.get('redis_version')),
+    redisVersion,
     runId: fields.get('run_id'),
     opensSlotsInScripts: isRedisOrOurs,
     waitsForReplicas: !isRedisOrOurs,
     dropsStrays: !isRedisOrOurs && !isOldValkey,
+    takesUnclaimedImports: !isRedisOrOurs,
+    keepsDoubts: redisVersion !== undefined && redisVersion >= 7_000_012 && redisVersion <= 7_002_001,
     isOurs: fields.get('server_name') === 'slotscope',
   }
 }

@@ -31,6 +31,13 @@ export interface NodeView {
 export type SentCommands = readonly (readonly Bytes[])[] | { readonly encoded: Bytes | Buffer; readonly count: number }
 export type SentListener = (node: TribNode, commands: SentCommands) => void
 
+/** A channel that trib listens to until it closes it. */
+export interface Subscription {
+  /** Never settles if no message comes. */
+  readonly firstMessage: Promise<void>
+  close(): void
+}
+
 const CONNECT_TIMEOUT_MS = 5000
 const COMMAND_TIMEOUT_MS = 15000
 
@@ -188,6 +195,18 @@ export class TribNode {
   exchangeRaw(encoded: Bytes | Buffer, timeoutMs: number): Promise<Buffer> {
     this.onSent?.(this, { encoded, count: 1 })
     return this.connection.exchangeRaw(encoded, timeoutMs)
+  }
+
+  /**
+   * Subscribes to a channel on a connection of its own.
+   * @returns undefined if the server refuses
+   * @throws ConnectFailure
+   */
+  async subscribe(channel: Bytes): Promise<Subscription | undefined> {
+    const { connection } = await TribNode.connect(this.address, this.access)
+    const close = (): void => connection.close()
+    if ((await connection.send(['SUBSCRIBE', channel])).type === 'error') return void close()
+    return { firstMessage: new Promise((resolve) => connection.listen(() => resolve())), close }
   }
 
   get isOpen(): boolean {

@@ -58,10 +58,14 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
   it('never show a key lost, twice or as it was before, whatever clients do meanwhile', async () => {
     const workers = Array.from({ length: 6 }, (_, i) => new SlotWorker(cluster.client(), i))
     await Promise.all(workers.map((worker) => worker.fill()))
-    const running = workers.map((worker) => worker.run())
-    for (let i = 0; i < 6; i++) await moved()
-    for (const worker of workers) worker.stop()
-    const operations = await Promise.all(running)
+    const moveOften = async (): Promise<void> => {
+      try {
+        for (let i = 0; i < 6; i++) await moved()
+      } finally {
+        for (const worker of workers) worker.stop()
+      }
+    }
+    const [, ...operations] = await Promise.all([moveOften(), ...workers.map((worker) => worker.run())])
     expect(workers.flatMap((worker) => worker.failures)).toEqual([])
     process.stdout.write(`operations while slots moved six times: ${operations.join(' ')}\n`)
     const expected = workers.reduce((sum, worker) => sum + worker.living, 0)

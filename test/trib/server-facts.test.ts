@@ -23,3 +23,13 @@ it('knows versions as numbers, and a run by its id', () => {
   expect(readServerFacts(REDIS_7)).toMatchObject({ redisVersion: 7_000_015, runId: '0a1b' })
   expect(readServerFacts('')).toMatchObject({ redisVersion: undefined, runId: undefined })
 })
+
+it('Redis 7.0.12 to 7.2.1 keep their doubts about a slot', () => {
+  const keeping = ['6.2.14', '7.0.11', '7.0.12', '7.0.15', '7.2.0', '7.2.1', '7.2.2', '8.0.2'].filter((version) => readServerFacts(REDIS_7.replace('7.0.15', version)).keepsDoubts)
+  expect(keeping).toEqual(['7.0.12', '7.0.15', '7.2.0', '7.2.1'])
+  expect([OURS, VALKEY_8, ''].map((info) => readServerFacts(info).keepsDoubts)).toEqual([false, false, false])
+})
+
+it('Valkey takes a slot that its source does not claim, and maybe a server that nobody knows', () => {
+  expect([REDIS_7, OURS, VALKEY_8, NAMELESS_FORK, ''].map((info) => readServerFacts(info).takesUnclaimedImports)).toEqual([false, false, true, true, true])
+})

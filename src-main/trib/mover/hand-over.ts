@@ -1,10 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { replyItems } from '../../engine/resp/reply-value.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
+import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
-import { setSlots } from './slot-commands.ts'
+import { nameOwner } from './hearing.ts'
+import { PATIENT_MS, setSlot, setSlots } from './slot-commands.ts'
 
 type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
 type Nodes = Pick<StepContext, 'nodes'>
@@ -12,6 +15,29 @@ type Nodes = Pick<StepContext, 'nodes'>
 /** A source that has just become a replica closes its connections, and may take a moment to answer again. */
 const HEARD_MS = 15_000
 const POLL_MS = 50
+
+/**
+ * Makes the target the owner of slots that it is importing.
+ * @returns the error of each slot, in order; undefined for those that went well
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function takeSlots(target: TribNode, slots: readonly number[], targetId: string): ReturnType<typeof setSlots> {
+  const { keepsDoubts, opensSlotsInScripts } = await serverFacts(target)
+  const isTaken = slots.length > 1 && keepsDoubts && opensSlotsInScripts && (await takeWithOnePacket(target, slots, targetId))
+  return isTaken ? slots.map(() => undefined) : setSlots(target, slots, ['NODE', targetId])
+}
+
+/**
+ * A node that takes a slot which it is importing sends a packet to all others, and that packet doesn't claim the slots that come next. If it
+ * arrives late, it leaves a doubt about them (`ServerFacts.keepsDoubts`). So all slots but the last are closed before they are taken. The last
+ * one raises the epoch and announces them all. The transaction keeps out clients and packets in between.
+ * @returns false if the server refuses any of it
+ */
+async function takeWithOnePacket(target: TribNode, slots: readonly number[], targetId: string): Promise<boolean> {
+  const quiet = slots.slice(0, -1).flatMap((slot) => [setSlot(slot, ['STABLE']), setSlot(slot, ['NODE', targetId])])
+  const replies = await target.sendAll([['MULTI'], ...quiet, setSlot(slots.at(-1)!, ['NODE', targetId]), ['EXEC']], PATIENT_MS)
+  return replyItems(replies.at(-1))?.every(({ type }) => type !== 'error') ?? false
+}
 
 /**
  * Tells the source that slots belong to the target now. A source that has just lost its last slot becomes a replica of the target, and may
@@ -28,7 +54,7 @@ export async function tellNewOwner(slots: readonly number[], ends: Ends, context
 async function failureToTell(slots: readonly number[], { sourceId, targetId }: Ends, { nodes }: Nodes): Promise<unknown> {
   try {
     const source = await nodes.get(sourceId)
-    const errors = await setSlots(source, slots, ['NODE', targetId])
+    const errors = await nameOwner(source, slots, targetId)
     const at = errors.findIndex((error) => error !== undefined)
     return at === -1 ? undefined : new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} refused the change of slot ${slots[at]}: ${errors[at]}`])
   } catch (error) {
@@ -71,7 +97,7 @@ export async function tellOthers(slots: readonly number[], { sourceId, targetId 
   await Promise.all(
     others.map(async (nodeId) => {
       try {
-        await setSlots(await nodes.get(nodeId), slots, ['NODE', targetId])
+        await nameOwner(await nodes.get(nodeId), slots, targetId)
       } catch (error) {
         const why = error instanceof Error ? error.message : String(error)
         onEvent({ kind: 'warning', text: `Node ${nodes.nameOf(nodeId)} was not told about ${slots.length} moved slots, and will learn of them by gossip: ${why}` })

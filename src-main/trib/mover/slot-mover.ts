@@ -11,9 +11,10 @@ import type { TribNode } from '../trib-node.ts'
 import { BigKeyWatch, keySizes, refuseBigKeys } from './big-keys.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
-import { tellNewOwner, tellOthers } from './hand-over.ts'
+import { takeSlots, tellNewOwner, tellOthers } from './hand-over.ts'
 import { KeyMover } from './key-mover.ts'
 import { migrationAddress, refuseOldAuthentication } from './migration-address.ts'
+import { waitForOldPackets } from './old-packets.ts'
 import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
 import { countKeys, countSelected, keysInSlots, setSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
@@ -78,6 +79,7 @@ export class SlotMover {
   static async prepare(move: SlotMove, context: StepContext): Promise<SlotMover> {
     const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
     await refuseOldAuthentication(source, context.access.credentials)
+    await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
     const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
     return new SlotMover(move, context, source, target, { targetAddress, watch, sourceRun: runId, clockDifferenceMs: differenceMs })
   }
@@ -290,7 +292,7 @@ export class SlotMover {
    * told first and the target crashed, the slot would have no owner, and clients would be redirected in circles (redis#7116).
    */
   private async handOver(ours: readonly number[], all: readonly number[]): Promise<void> {
-    const atTarget = await setSlots(this.target, ours, ['NODE', this.move.targetId])
+    const atTarget = await takeSlots(this.target, ours, this.move.targetId)
     atTarget.forEach((error, i) => this.refuseError(error, this.target, ours[i]!))
     await tellNewOwner(all, this.move, this.context)
     await this.telling

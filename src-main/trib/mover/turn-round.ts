@@ -4,6 +4,7 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import type { TribNode } from '../trib-node.ts'
 import { serverFacts } from '../server-facts.ts'
+import { waitForOldPackets } from './old-packets.ts'
 import { PATIENT_MS, setEverySlot, setSlot } from './slot-commands.ts'
 
 type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
@@ -32,6 +33,7 @@ export async function turnRound(slots: readonly number[], { sourceId, targetId }
     const heard = new Set(slotsOf(lines.find(({ nodeId }) => nodeId === targetId)?.slotRanges ?? []))
     return slots.every((slot) => heard.has(slot)) ? undefined : `${source.name} has not heard yet that ${target.name} serves ${slots.length} slot(s).`
   })
+  await waitForOldPackets({ importer: source, owner: target, ownerId: targetId }, context)
   await setEverySlot(source, slots, ['IMPORTING', targetId])
 }
 

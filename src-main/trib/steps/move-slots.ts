@@ -1,6 +1,7 @@
 import { settleLeftMigrations } from '../mover/atomic/left-migrations.ts'
 import { dropLeftCopies } from '../mover/copies.ts'
 import { followSources } from '../mover/follow-source.ts'
+import { nameOwner } from '../mover/hearing.ts'
 import { moveSlots as moveThem } from '../mover/move-slots.ts'
 import { countKeys, isOnlyWithMasters, setSlots } from '../mover/slot-commands.ts'
 import { SlotMover } from '../mover/slot-mover.ts'
@@ -118,7 +119,7 @@ async function moveOn(started: readonly number[], ends: Ends, context: StepConte
  */
 async function tellSource(slots: readonly number[], { sourceId, targetId }: Ends, { nodes }: StepContext): Promise<void> {
   const source = await nodes.get(sourceId)
-  const errors = await setSlots(source, slots, ['NODE', targetId])
+  const errors = await nameOwner(source, slots, targetId)
   const failed = errors.find((error) => error !== undefined && !isOnlyWithMasters(error))
   if (failed !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} replied to CLUSTER SETSLOT: ${failed}`])
 }

@@ -2,6 +2,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyItems } from '../../engine/resp/reply-value.ts'
 import { followSources } from '../mover/follow-source.ts'
+import { hasHeard } from '../mover/hearing.ts'
+import { waitForOldPackets } from '../mover/old-packets.ts'
 import { isOnlyWithMasters, PATIENT_MS, setSlot, setSlots, type SlotState } from '../mover/slot-commands.ts'
 import { gatherKeys } from '../mover/stray-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
@@ -124,7 +126,7 @@ async function handClaimOver(node: TribNode, slots: readonly number[], ownerId: 
 export const openSlot: StepSpec<OpenSlotStep> = {
   async perform({ slot, nodeId, state, peerId: plannedPeerId }, context) {
     const [node, peerId] = await Promise.all([presentNode(nodeId, context), presentPrimary(plannedPeerId, context)])
-    if (state === 'importing' && !(await hasHeard(node, slot, peerId))) await set(node, slot, ['NODE', peerId])
+    if (state === 'importing') await prepareImport(node, slot, peerId, context)
     await set(node, slot, [state === 'migrating' ? 'MIGRATING' : 'IMPORTING', peerId])
   },
   async undo({ slot, nodeId }, context) {
@@ -132,21 +134,10 @@ export const openSlot: StepSpec<OpenSlotStep> = {
   },
 }
 
-/** How long gossip takes at most, if it works. */
-const HEARD_MS = 2000
-
-/**
- * Waits until a node takes another one for a slot's owner. It may import only from the owner, because Valkey 8 and later would otherwise
- * take the slot themselves.
- */
-async function hasHeard(node: TribNode, slot: number, ownerId: string): Promise<boolean> {
-  const endsAt = performance.now() + HEARD_MS
-  while (performance.now() < endsAt) {
-    const owner = (await node.view()).lines.find(({ slotRanges }) => slotRanges.some(([first, last]) => first <= slot && slot <= last))
-    if (owner?.nodeId === ownerId) return true
-    await delay(20)
-  }
-  return false
+/** A node may import only from one that it knows as the owner. Valkey 8 and later would otherwise take the slot themselves. */
+async function prepareImport(importer: TribNode, slot: number, ownerId: string, context: StepContext): Promise<void> {
+  if (!(await hasHeard(importer, [slot], ownerId))) await set(importer, slot, ['NODE', ownerId])
+  await waitForOldPackets({ importer, owner: await context.nodes.get(ownerId), ownerId }, context)
 }
 
 async function set(node: TribNode, slot: number, state: SlotState): Promise<void> {

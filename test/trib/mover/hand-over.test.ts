@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { tellNewOwner, tellOthers } from '../../../src-main/trib/mover/hand-over.ts'
+import { takeSlots, tellNewOwner, tellOthers } from '../../../src-main/trib/mover/hand-over.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed, LOST } from './model/reply.ts'
 
 const SLOTS = [1, 2, 3]
+const KEEPS_DOUBTS = 'redis_version:7.0.15'
 
 /** The target has taken the slots, and the source has yet to be told. */
 function start(): { readonly cluster: ModelCluster; readonly tell: () => Promise<void> } {
@@ -86,5 +87,64 @@ describe('the other primaries', () => {
     cluster.takeDown(7002)
     await tellOthers(SLOTS, ends(cluster), cluster.context())
     expect(cluster.events).toEqual([{ kind: 'warning', text: expect.stringMatching(/^Node 127\.0\.0\.1:7002 was not told about 3 moved slots, and will learn of them by gossip: .*Connection refused/) }])
+  })
+})
+
+describe('a server that keeps its doubts', () => {
+  it('is told only when it has heard the claim to every slot', async () => {
+    const { cluster, tell } = start()
+    const { source, target } = cluster
+    source.facts = KEEPS_DOUBTS
+    let looks = 0
+    source.when(/CLUSTER NODES/, () => void source.slots.owners.set(SLOTS[looks++]!, target.nodeId), SLOTS.length)
+    await tell()
+    expect(source.heardOf(/NODES|SETSLOT/).map((command) => command.split(' ')[1])).toEqual(['NODES', 'NODES', 'NODES', 'SETSLOT', 'SETSLOT', 'SETSLOT'])
+    expect(performance.now()).toBe(3)
+  })
+
+  it('is told all the same after 2 s', async () => {
+    const { cluster } = start()
+    cluster.third.facts = KEEPS_DOUBTS
+    await tellOthers(SLOTS, { sourceId: cluster.source.nodeId, targetId: cluster.target.nodeId }, cluster.context())
+    expect(SLOTS.map((slot) => cluster.third.slots.owners.get(slot))).toEqual(SLOTS.map(() => cluster.target.nodeId))
+    expect(performance.now()).toBeCloseTo(2000, -2)
+    expect(cluster.third.heardOf(/NODES/).length).toBeCloseTo(100, -1)
+  })
+})
+
+describe('a target that takes its slots', () => {
+  async function take(facts: string, slots = SLOTS, prepare?: (cluster: ModelCluster) => void): Promise<{ readonly errors: unknown[]; readonly sent: string[] }> {
+    const cluster = ModelCluster.start(slots)
+    const { target } = cluster
+    cluster.open(slots)
+    target.facts = facts
+    prepare?.(cluster)
+    const errors = await takeSlots(await cluster.node(target), slots, target.nodeId)
+    expect(slots.filter((slot) => target.slots.owns(slot) && !target.slots.importing.has(slot))).toEqual(slots.filter((_, i) => errors[i] === undefined))
+    return { errors, sent: target.heardOf(/SETSLOT|MULTI|EXEC/).map((command) => command.replace('CLUSTER SETSLOT ', '').replace(` ${target.nodeId}`, '')) }
+  }
+
+  it('announces them in one packet, where late packets leave doubts', async () => {
+    expect(await take(KEEPS_DOUBTS)).toEqual({ errors: [undefined, undefined, undefined], sent: ['MULTI', '1 STABLE', '1 NODE', '2 STABLE', '2 NODE', '3 NODE', 'EXEC'] })
+  })
+
+  it.each([
+    ['a newer Redis', 'redis_version:7.2.2', SLOTS],
+    ['a fork, which a transaction might end', `${KEEPS_DOUBTS}\r\nserver_name:other`, SLOTS],
+    ['one slot', KEEPS_DOUBTS, [1]],
+  ])('takes them one by one for %s', async (_, facts, slots) => {
+    expect((await take(facts, slots)).sent.sort()).toEqual(slots.map((slot) => `${slot} NODE`))
+  })
+
+  it('takes them one by one if the transaction is refused', async () => {
+    const { errors, sent } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) => {
+      for (const words of [/MULTI/, /EXEC/]) target.when(words, () => failed('NOPERM this user has no permissions to run this command'))
+    })
+    expect([errors, sent.slice(-3)]).toEqual([[undefined, undefined, undefined], ['1 NODE', '2 NODE', '3 NODE']])
+  })
+
+  it('gives the words with which a slot was refused', async () => {
+    const { errors } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) => target.when(/SETSLOT 2 NODE/, () => failed('ERR no'), 2))
+    expect(errors).toEqual([undefined, 'ERR no', undefined])
   })
 })

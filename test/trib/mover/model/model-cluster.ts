@@ -128,6 +128,11 @@ export class ModelCluster {
     return this.streams.get(port)?.length ?? 0
   }
 
+  /** How many of them are open. */
+  openCount(port: number): number {
+    return this.streams.get(port)?.filter(({ destroyed }) => !destroyed).length ?? 0
+  }
+
   private dial(address: NodeAddress): NodeStream {
     const server = this.servers.find(({ port }) => port === address.port)
     if (server === undefined || performance.now() < (this.downUntilMs.get(address.port) ?? 0)) throw new ConnectFailure('unreachable', address, 'Connection refused')
@@ -135,7 +140,7 @@ export class ModelCluster {
     const stream = Object.assign(near, { setNoDelay: () => undefined, setKeepAlive: () => undefined, setTimeout: () => undefined })
     this.streams.set(address.port, [...(this.streams.get(address.port) ?? []), stream])
     const decoder = new RequestDecoder()
-    const session: Session = { database: 0, isAsking: false, transaction: undefined }
+    const session: Session = { database: 0, isAsking: false, transaction: undefined, push: (reply) => far.write(encodeReply(reply), 'latin1') }
     far.on('data', (chunk: Buffer) => {
       decoder.push(chunk)
       for (let command = decoder.next(); command !== undefined; command = decoder.next()) {

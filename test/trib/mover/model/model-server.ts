@@ -11,6 +11,8 @@ export interface Session {
   database: number
   isAsking: boolean
   transaction: string[][] | undefined
+  /** Sends a reply that no command asked for. */
+  readonly push?: (reply: Reply) => void
 }
 
 interface Rule {
@@ -47,6 +49,9 @@ export class ModelServer {
   readonly sizes = new Map<string, number>()
   /** All commands but questions about the cluster, each as one line. */
   readonly heard: string[] = []
+  /** The field ping-sent of its lines about others. */
+  pingSentAtMs = 0
+  private readonly subscribers = new Map<string, Session>()
   private readonly rules: Rule[] = []
   private readonly others: () => readonly ModelServer[]
 
@@ -119,6 +124,14 @@ export class ModelServer {
       session.transaction = undefined
       return queued.map((command) => this.react(command, session) as Reply)
     },
+    SUBSCRIBE: ([channel = ''], session) => {
+      this.subscribers.set(channel, session)
+      return ['subscribe', channel, 1]
+    },
+    PUBLISH: ([channel = '', message = '']) => {
+      for (const { subscribers } of this.others()) subscribers.get(channel)?.push?.(['message', channel, message])
+      return 0
+    },
     TIME: () => ['1700000000', '0'],
     CONFIG: ([, name = '']) => (this.settings.has(name) ? [name, this.settings.get(name)!] : []),
     INFO: ([section]) => this.info(section),
@@ -163,7 +176,7 @@ export class ModelServer {
 
   /** Of CLUSTER NODES. */
   lineOf(node: ModelServer): string {
-    return `${node.nodeId} 127.0.0.1:${node.port}@1${node.port} ${node === this ? 'myself,' : ''}${node.role} ${node.primaryId} 0 0 ${node.port - 6999} connected ${this.slots.wordsOf(node.nodeId)}\n`
+    return `${node.nodeId} 127.0.0.1:${node.port}@1${node.port} ${node === this ? 'myself,' : ''}${node.role} ${node.primaryId} ${node === this ? 0 : this.pingSentAtMs} 0 ${node.port - 6999} connected ${this.slots.wordsOf(node.nodeId)}\n`
   }
 
   private info(section: string | undefined): string {

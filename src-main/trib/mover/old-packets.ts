@@ -1,0 +1,70 @@
+import { randomUUID } from 'node:crypto'
+import { setTimeout as delay } from 'node:timers/promises'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { waitFor } from '../operation/wait-joined.ts'
+import { serverFacts } from '../server-facts.ts'
+import type { TribNode } from '../trib-node.ts'
+import { textOrRefuse } from './slot-commands.ts'
+
+/** Users whose channels are limited can be given `&__slotscope__:*`. */
+const CHANNEL_PREFIX = '__slotscope__:'
+/** A link that is being set up again drops the message, so it is sent again after this time. */
+const AGAIN_MS = 1000
+const LIMIT_MS = 30_000
+/** TCP holds a small packet back until the one before is acknowledged, and that takes 200 ms at most. */
+const BLIND_WAIT_MS = 500
+
+/** A node that is about to import slots, and their owner. */
+interface Importing {
+  readonly importer: TribNode
+  readonly owner: TribNode
+  readonly ownerId: string
+}
+
+type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
+
+/**
+ * Call this before a node starts to import slots. Waits until it has every packet that their owner has sent it so far. If the owner got the
+ * slots a moment ago, packets that don't claim them may still be on their way. On such a packet Valkey takes the slots for itself, and the
+ * owner deletes its keys (`ServerFacts.takesUnclaimedImports`). CLUSTER NODES doesn't show whether any are left.
+ * @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure
+ */
+export async function waitForOldPackets(ends: Importing, context: Waiting): Promise<void> {
+  if (!(await serverFacts(ends.importer)).takesUnclaimedImports) return
+  if (!(await sendBehindThem(ends, context))) await delay(BLIND_WAIT_MS)
+  await waitForPong(ends, context)
+}
+
+/**
+ * Publishes an empty message at the owner, and waits for it at the importer. It takes the same link as the owner's claims, behind them.
+ * @returns false if this user may not publish or subscribe
+ */
+async function sendBehindThem({ importer, owner }: Importing, context: Waiting): Promise<boolean> {
+  const channel = CHANNEL_PREFIX + randomUUID()
+  const subscription = await importer.subscribe(channel)
+  if (subscription === undefined) return false
+  let isRefused = false
+  try {
+    await waitFor(context, async () => {
+      isRefused = (await owner.send(['PUBLISH', channel, ''])).type === 'error'
+      const isOver = isRefused || (await Promise.race([subscription.firstMessage.then(() => true), delay(AGAIN_MS, false, { ref: false })]))
+      return isOver ? undefined : `Node ${importer.name} does not hear from ${owner.name} on the cluster bus.`
+    }, LIMIT_MS)
+  } finally {
+    subscription.close()
+  }
+  return !isRefused
+}
+
+/** The owner answers the importer's pings on another link. At most one such answer is on its way at a time. */
+async function waitForPong({ importer, owner, ownerId }: Importing, context: Waiting): Promise<void> {
+  const unanswered = await pingSentAt(importer, ownerId)
+  if (unanswered === '0') return
+  await waitFor(context, async () => ((await pingSentAt(importer, ownerId)) === unanswered ? `Node ${owner.name} has not answered a ping of ${importer.name}.` : undefined), LIMIT_MS)
+}
+
+/** The field ping-sent of CLUSTER NODES: 0 when no ping waits for its answer. */
+async function pingSentAt(node: TribNode, peerId: string): Promise<string> {
+  const lines = textOrRefuse(await node.send(['CLUSTER', 'NODES']), node, 'CLUSTER NODES').split('\n')
+  return lines.find((line) => line.startsWith(peerId))?.split(' ')[4] ?? '0'
+}
