@@ -33,6 +33,8 @@ export class Lab {
     if (this.#connectionId === connectionId) return
     this.#connectionId = connectionId
     this.trace = this.table = this.migration = this.failure = undefined
+    // A table that the user chose now would be replaced by the fresh one.
+    this.busy = true
     const state = await this.#bridge.call('lab.migration.state', { connectionId })
     if (state.ok && this.#connectionId === connectionId) this.migration = state.value.migration
     await this.makeTable(connectionId, 'fresh')

@@ -64,6 +64,12 @@
     justify-items: start;
   }
 
+  @container (width < 860px) {
+    .segmented button {
+      padding-inline: 6px;
+    }
+  }
+
   .strips {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
