@@ -23,8 +23,6 @@ const SHOTS = [
 /** All pictures take minutes, so the machine looks at two of each view. */
 const ARE_ALL_WANTED = process.env.SLOTSCOPE_PICTURES !== undefined
 const KIND: ServerKind = onPath('redis-server') === undefined ? 'slotscope' : 'redis-server'
-/** In the small window, this view does not look the same in each run. */
-const NOT_COMPARED = 'lab-redirects'
 const ENOUGH_MS = 900_000
 
 /** Every view is checked by axe and compared with its kept picture. People who ask for it get a picture in every look. */
@@ -194,7 +192,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
           const title = `${name}-${size.width}-${colorScheme}-${locale.slice(0, 2)}`
           const shot = await screenshot(page, title)
           if (!isChecked || !isLanguageChecked) continue
-          const found = [...(await seriousFindings(page)), isCompared && name !== NOT_COMPARED ? await differenceFromKept(page, title, shot) : undefined]
+          const found = [...(await seriousFindings(page)), isCompared ? await differenceFromKept(page, title, shot) : undefined]
           findings.push(...found.filter((finding) => finding !== undefined).map((finding) => `${title}: ${finding}`))
         }
       },
@@ -228,6 +226,8 @@ async function lab(page: Page, picture: (name: string) => Promise<void>): Promis
   await page.getByTestId('lab-skew-verdict').waitFor()
   await picture('lab-skew')
   await page.getByTestId('lab-page-redirects').click()
+  // Until the first table is there the buttons are disabled, and a click that has to be tried again scrolls the pane.
+  await page.getByTestId('table-wrong').waitFor()
   await page.getByTestId('table-shifted').click()
   await page.getByTestId('lab-command').fill('GET key:test:2')
   await page.getByTestId('lab-send').click()
