@@ -13,6 +13,9 @@ const AGAIN_MS = 1000
 const LIMIT_MS = 30_000
 /** TCP holds a small packet back until the one before is acknowledged, and that takes 200 ms at most. */
 const BLIND_WAIT_MS = 500
+/** The owner has just been heard. If its answer to a ping takes longer than this, the ping was lost. */
+const PONG_MS = 2000
+const POLL_MS = 10
 
 /** A node that is about to import slots, and their owner. */
 interface Importing {
@@ -32,7 +35,7 @@ type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
 export async function waitForOldPackets(ends: Importing, context: Waiting): Promise<void> {
   if (!(await serverFacts(ends.importer)).takesUnclaimedImports) return
   if (!(await sendBehindThem(ends, context))) await delay(BLIND_WAIT_MS)
-  await waitForPong(ends, context)
+  await waitForPong(ends)
 }
 
 /**
@@ -57,10 +60,11 @@ async function sendBehindThem({ importer, owner }: Importing, context: Waiting):
 }
 
 /** The owner answers the importer's pings on another link. At most one such answer is on its way at a time. */
-async function waitForPong({ importer, owner, ownerId }: Importing, context: Waiting): Promise<void> {
+async function waitForPong({ importer, ownerId }: Importing): Promise<void> {
+  const endsAt = performance.now() + PONG_MS
   const unanswered = await pingSentAt(importer, ownerId)
   if (unanswered === '0') return
-  await waitFor(context, async () => ((await pingSentAt(importer, ownerId)) === unanswered ? `Node ${owner.name} has not answered a ping of ${importer.name}.` : undefined), LIMIT_MS)
+  while (performance.now() < endsAt && (await pingSentAt(importer, ownerId)) === unanswered) await delay(POLL_MS)
 }
 
 /** The field ping-sent of CLUSTER NODES: 0 when no ping waits for its answer. */

@@ -59,10 +59,13 @@ describe('waiting for old packets', () => {
     expect(looks).toBe(4)
   })
 
-  it('gives up after 30 s if that ping is never answered', async () => {
+  it('takes that ping for lost after 2 s', async () => {
     const cluster = start()
+    const lookedAtMs: number[] = []
     cluster.target.pingSentAtMs = 1_700_000_000_000
-    await expect(wait(cluster)).rejects.toMatchObject({ lines: ['[ERR] Gave up after 30 s.', '      Node 127.0.0.1:7000 has not answered a ping of 127.0.0.1:7001.'] })
+    cluster.target.when(/CLUSTER NODES/, () => void lookedAtMs.push(performance.now()), Infinity)
+    await wait(cluster)
+    expect(performance.now() - lookedAtMs[0]!).toBe(2000)
   })
 })
 
