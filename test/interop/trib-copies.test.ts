@@ -9,6 +9,7 @@ import { TribCluster } from './trib-cluster.ts'
 
 const PRELOAD = pathToFileURL(fileURLToPath(new URL('../support/crash-after.ts', import.meta.url))).href
 const SLOTS = 4
+const CRASHES_WITH_COPIES = 7
 
 /** Slots are copied before clients can see the copies, and handed over in one stroke. */
 describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slots that are copied', () => {
@@ -81,7 +82,8 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     holder = 1 - holder
     const points = Number(readFileSync(file, 'utf8'))
     let unseen = 0
-    for (let point = points - 40; point < points; point++) {
+    // From the last command back into the copying.
+    for (let point = points - 1; point > 0 && unseen < CRASHES_WITH_COPIES; point--) {
       const crashed = await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_AFTER: String(point) })
       const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
       if (operation === undefined) {
@@ -99,8 +101,7 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
       expect(await cluster.keyTotal(), `after ${verb} at command ${point}`).toBe(keys.length - 1)
       await client.set(victim, victim)
     }
-    process.stdout.write(`crashes that left copies: ${unseen}\n`)
-    expect(unseen).toBeGreaterThan(0)
+    expect(unseen).toBe(CRASHES_WITH_COPIES)
     await Promise.all(keys.map((key) => client.del(key)))
   }, 240_000)
 
