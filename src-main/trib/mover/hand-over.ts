@@ -7,6 +7,7 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { nameOwner } from './hearing.ts'
+import { waitForPongs } from './open-pings.ts'
 import { PATIENT_MS, setSlot, setSlots } from './slot-commands.ts'
 
 type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
@@ -15,6 +16,8 @@ type Nodes = Pick<StepContext, 'nodes'>
 /** A source that has just become a replica closes its connections, and may take a moment to answer again. */
 const HEARD_MS = 15_000
 const POLL_MS = 50
+/** A ping that has no answer after this time was lost, or its node hangs. */
+const PONG_MS = 5000
 
 /**
  * Makes the target the owner of slots that it is importing.
@@ -23,6 +26,8 @@ const POLL_MS = 50
  */
 export async function takeSlots(target: TribNode, slots: readonly number[], targetId: string): ReturnType<typeof setSlots> {
   const { keepsDoubts, opensSlotsInScripts } = await serverFacts(target)
+  // A ping that is still on its way doesn't claim the slots. If the news of them overtook it, it would leave a doubt about them all.
+  if (keepsDoubts && slots.length > 0) await waitForPongs(target, PONG_MS)
   const isTaken = slots.length > 1 && keepsDoubts && opensSlotsInScripts && (await takeWithOnePacket(target, slots, targetId))
   return isTaken ? slots.map(() => undefined) : setSlots(target, slots, ['NODE', targetId])
 }

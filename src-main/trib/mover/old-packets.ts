@@ -4,7 +4,7 @@ import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
-import { textOrRefuse } from './slot-commands.ts'
+import { waitForPongs } from './open-pings.ts'
 
 /** Users whose channels are limited can be given `&__slotscope__:*`. */
 const CHANNEL_PREFIX = '__slotscope__:'
@@ -15,7 +15,6 @@ const LIMIT_MS = 30_000
 const BLIND_WAIT_MS = 500
 /** The owner has just been heard. If its answer to a ping takes longer than this, the ping was lost. */
 const PONG_MS = 2000
-const POLL_MS = 10
 
 /** A node that is about to import slots, and their owner. */
 interface Importing {
@@ -35,7 +34,8 @@ type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
 export async function waitForOldPackets(ends: Importing, context: Waiting): Promise<void> {
   if (!(await serverFacts(ends.importer)).takesUnclaimedImports) return
   if (!(await sendBehindThem(ends, context))) await delay(BLIND_WAIT_MS)
-  await waitForPong(ends)
+  // The owner answers the importer's pings on another link.
+  await waitForPongs(ends.importer, PONG_MS, ends.ownerId)
 }
 
 /**
@@ -57,18 +57,4 @@ async function sendBehindThem({ importer, owner }: Importing, context: Waiting):
     subscription.close()
   }
   return !isRefused
-}
-
-/** The owner answers the importer's pings on another link. At most one such answer is on its way at a time. */
-async function waitForPong({ importer, ownerId }: Importing): Promise<void> {
-  const endsAt = performance.now() + PONG_MS
-  const unanswered = await pingSentAt(importer, ownerId)
-  if (unanswered === '0') return
-  while (performance.now() < endsAt && (await pingSentAt(importer, ownerId)) === unanswered) await delay(POLL_MS)
-}
-
-/** The field ping-sent of CLUSTER NODES: 0 when no ping waits for its answer. */
-async function pingSentAt(node: TribNode, peerId: string): Promise<string> {
-  const lines = textOrRefuse(await node.send(['CLUSTER', 'NODES']), node, 'CLUSTER NODES').split('\n')
-  return lines.find((line) => line.startsWith(peerId))?.split(' ')[4] ?? '0'
 }

@@ -136,6 +136,29 @@ describe('a target that takes its slots', () => {
     expect((await take(facts, slots)).sent.sort()).toEqual(slots.map((slot) => `${slot} NODE`))
   })
 
+  it('waits until its pings are answered', async () => {
+    let looks = 0
+    await take(KEEPS_DOUBTS, [1], ({ target }) => {
+      target.when(/CLUSTER NODES/, () => void (target.pingSentAtMs = ++looks < 4 ? 1_700_000_000_000 + looks : 0), Infinity)
+      target.when(/SETSLOT/, () => void expect(looks).toBe(4))
+    })
+    expect([looks, performance.now()]).toEqual([4, 30])
+  })
+
+  it('waits 5 s for pings that get no answer, and only once', async () => {
+    const cluster = ModelCluster.start(SLOTS)
+    const { target } = cluster
+    target.facts = KEEPS_DOUBTS
+    target.pingSentAtMs = 1_700_000_000_000
+    for (const slot of SLOTS) await takeSlots(await cluster.node(target), [slot], target.nodeId)
+    expect([performance.now(), target.heardOf(/SETSLOT/).length]).toEqual([5000, 3])
+  })
+
+  it('does not wait for a node to which it has no link', async () => {
+    await take(KEEPS_DOUBTS, SLOTS, ({ target, third }) => target.when(/CLUSTER NODES/, () => target.lineOf(third).replace(/ 0 0 (\d) connected/, ' 17 0 $1 disconnected'), Infinity))
+    expect(performance.now()).toBe(0)
+  })
+
   it('takes them one by one if the transaction is refused', async () => {
     const { errors, sent } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) => {
       for (const words of [/MULTI/, /EXEC/]) target.when(words, () => failed('NOPERM this user has no permissions to run this command'))

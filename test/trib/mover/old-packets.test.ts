@@ -50,11 +50,11 @@ describe('waiting for old packets', () => {
     expect([performance.now(), cluster.openCount(7001)]).toEqual([500, 1])
   })
 
-  it.each([['is answered', 0], ['is followed by another', 1_700_000_000_900]])('goes on until a ping under way %s', async (_, laterMs) => {
+  it('goes on until a ping to the owner is answered', async () => {
     const cluster = start()
     const { target } = cluster
     let looks = 0
-    target.when(/CLUSTER NODES/, () => void (target.pingSentAtMs = ++looks < 4 ? 1_700_000_000_000 : laterMs), Infinity)
+    target.when(/CLUSTER NODES/, () => void (target.pingSentAtMs = ++looks < 4 ? 1_700_000_000_000 : 0), Infinity)
     await wait(cluster)
     expect(looks).toBe(4)
   })
