@@ -38,9 +38,9 @@ afterEach(async () => {
   await bus.close()
 })
 
-/** Takes two seconds, so that the test can act while the slots are open. */
-async function reshard(from: number, to: number): Promise<void> {
-  const { code, stdout, stderr } = await cluster.trib('reshard', '--from', cluster.ids[from]!, '--to', cluster.ids[to]!, '--slots', String(TAGS.length), '--migration', 'keys', '--throttle', '100', '--yes', cluster.address(2))
+/** Takes its time, so that the test can act while the slots are open. */
+async function reshard(from: number, to: number, seconds = 2): Promise<void> {
+  const { code, stdout, stderr } = await cluster.trib('reshard', '--from', cluster.ids[from]!, '--to', cluster.ids[to]!, '--slots', String(TAGS.length), '--migration', 'keys', '--throttle', String(KEYS.length / seconds), '--yes', cluster.address(2))
   expect(code, stdout + stderr).toBe(0)
 }
 
@@ -49,8 +49,8 @@ async function says(index: number, words: RegExp): Promise<boolean> {
 }
 
 /** Begins a move. Once its slots are open, the second node's packets to the first are kept back. */
-async function beginUnheard(from: number, to: number): Promise<{ readonly ended: Promise<void> }> {
-  const ended = reshard(from, to)
+async function beginUnheard(from: number, to: number, seconds?: number): Promise<{ readonly ended: Promise<void> }> {
+  const ended = reshard(from, to, seconds)
   await Promise.race([ended, until('the slots are open', () => says(to, IMPORTING), 60_000)])
   bus.hold(cluster.ids[1]!)
   return { ended }
@@ -83,7 +83,8 @@ for (const kind of [...REAL_KINDS, 'slotscope'] as const) {
       await delay(LATE_MS)
       bus.release()
       await there.ended
-      await (await beginUnheard(1, 0)).ended
+      // Long enough for a ping in which the old owner still claims the slots.
+      await (await beginUnheard(1, 0, 5)).ended
       bus.release()
       await expectAllAtFirst()
     })
