@@ -1,7 +1,6 @@
 import type { Reasons } from './reason.ts'
 
 const NO_FORK = 'waits for total_forks to rise: a node writes its files without forking'
-const NO_DEBUGGER = 'needs the Lua debugger, which a node does not have'
 const NO_OOM_SCORE = 'reads the process’s OOM score: a node accepts oom-score-adj, and says in its log that it has no effect'
 const ONLY_LOOPBACK = 'expects a server without a bind line to listen on all addresses: a node then listens on loopback only'
 
@@ -22,10 +21,6 @@ export const unitReasons: Reasons = {
   'unit/multi': [
     { check: 'MULTI with BGREWRITEAOF', why: NO_FORK },
     { check: 'MULTI with config set appendonly', why: `looks for a line of redis-server’s log, and ${NO_FORK}` },
-  ],
-  'unit/scripting': [
-    { check: 'Test scripting debug protocol parsing', why: NO_DEBUGGER, isSkipped: true },
-    { check: 'Test scripting debug lua stack overflow', why: NO_DEBUGGER, isSkipped: true },
   ],
   'unit/introspection': [{ check: 'cannot modify protected configuration - local', why: ONLY_LOOPBACK }],
   'unit/networking': [
