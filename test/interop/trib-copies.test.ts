@@ -105,6 +105,19 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     await Promise.all(keys.map((key) => client.del(key)))
   }, 240_000)
 
+  it.each(['multi', 'exec'])('are handed over one by one where %s is not allowed', async (command) => {
+    const target = cluster.nodes[1 - holder]!
+    const key = `{${TAGS[0]!}}:${command}`
+    await client.set(key, 'word')
+    await target.call('acl', 'setuser', 'default', `-${command}`)
+    await target.call('config', 'resetstat')
+    await moved()
+    await target.call('acl', 'setuser', 'default', `+${command}`)
+    // IMPORTING and NODE for each slot, and no STABLE.
+    expect(await target.text('info', 'commandstats')).toContain(`cmdstat_cluster|setslot:calls=${2 * SLOTS},`)
+    expect(await client.getdel(key)).toBe('word')
+  }, 60_000)
+
   it('go by MIGRATE where scripts are not allowed', async () => {
     await Promise.all(cluster.nodes.slice(0, 2).map((node) => node.call('acl', 'setuser', 'default', '-eval')))
     await client.set(`{${TAGS[1]!}}:plain`, 'word')

@@ -26,10 +26,19 @@ const PONG_MS = 5000
  */
 export async function takeSlots(target: TribNode, slots: readonly number[], targetId: string): ReturnType<typeof setSlots> {
   const { keepsDoubts, opensSlotsInScripts } = await serverFacts(target)
+  const isOnePacket = slots.length > 1 && keepsDoubts && opensSlotsInScripts && (await mayRunTransactions(target))
   // A ping that is still on its way doesn't claim the slots. If the news of them overtook it, it would leave a doubt about them all.
   if (keepsDoubts && slots.length > 0) await waitForPongs(target, PONG_MS)
-  const isTaken = slots.length > 1 && keepsDoubts && opensSlotsInScripts && (await takeWithOnePacket(target, slots, targetId))
+  const isTaken = isOnePacket && (await takeWithOnePacket(target, slots, targetId))
   return isTaken ? slots.map(() => undefined) : setSlots(target, slots, ['NODE', targetId])
+}
+
+/**
+ * Tries an empty transaction. If MULTI were refused later, the commands behind it would run one by one. The target would then own slots
+ * before it has raised its epoch, and a packet of the source could take them back with their keys.
+ */
+async function mayRunTransactions(node: TribNode): Promise<boolean> {
+  return (await node.sendAll([['MULTI'], ['EXEC']], PATIENT_MS)).every(({ type }) => type !== 'error')
 }
 
 /**

@@ -21,7 +21,7 @@ export async function hasHeard(node: TribNode, slots: readonly number[], ownerId
     const owner = (await node.view()).lines.find(({ nodeId }) => nodeId === ownerId)
     const known = new Set(slotsOf(owner?.slotRanges ?? []))
     if (slots.every((slot) => known.has(slot))) return true
-    await delay(pollMs)
+    await delay(Math.min(pollMs, Math.max(endsAt - performance.now(), 0)))
   }
   return false
 }

@@ -107,7 +107,7 @@ describe('a server that keeps its doubts', () => {
     cluster.third.facts = KEEPS_DOUBTS
     await tellOthers(SLOTS, { sourceId: cluster.source.nodeId, targetId: cluster.target.nodeId }, cluster.context())
     expect(SLOTS.map((slot) => cluster.third.slots.owners.get(slot))).toEqual(SLOTS.map(() => cluster.target.nodeId))
-    expect(performance.now()).toBeCloseTo(2000, -2)
+    expect(performance.now()).toBe(2000)
     expect(cluster.third.heardOf(/NODES/).length).toBeCloseTo(100, -1)
   })
 })
@@ -125,7 +125,7 @@ describe('a target that takes its slots', () => {
   }
 
   it('announces them in one packet, where late packets leave doubts', async () => {
-    expect(await take(KEEPS_DOUBTS)).toEqual({ errors: [undefined, undefined, undefined], sent: ['MULTI', '1 STABLE', '1 NODE', '2 STABLE', '2 NODE', '3 NODE', 'EXEC'] })
+    expect(await take(KEEPS_DOUBTS)).toEqual({ errors: [undefined, undefined, undefined], sent: ['MULTI', 'EXEC', 'MULTI', '1 STABLE', '1 NODE', '2 STABLE', '2 NODE', '3 NODE', 'EXEC'] })
   })
 
   it.each([
@@ -159,11 +159,11 @@ describe('a target that takes its slots', () => {
     expect(performance.now()).toBe(0)
   })
 
-  it('takes them one by one if the transaction is refused', async () => {
+  it('closes none of them early if it may not run a transaction', async () => {
     const { errors, sent } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) => {
-      for (const words of [/MULTI/, /EXEC/]) target.when(words, () => failed('NOPERM this user has no permissions to run this command'))
+      for (const words of [/MULTI/, /EXEC/]) target.when(words, () => failed('NOPERM this user has no permissions to run this command'), Infinity)
     })
-    expect([errors, sent.slice(-3)]).toEqual([[undefined, undefined, undefined], ['1 NODE', '2 NODE', '3 NODE']])
+    expect([errors, sent]).toEqual([[undefined, undefined, undefined], ['MULTI', 'EXEC', '1 NODE', '2 NODE', '3 NODE']])
   })
 
   it('gives the words with which a slot was refused', async () => {

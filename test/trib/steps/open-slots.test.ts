@@ -54,7 +54,7 @@ describe('opening a slot', () => {
     const startedAt = performance.now()
     await performStep(open(4, first, 'importing', second), cluster.context())
     expect([first.beliefs.get(4), first.importing.get(4)]).toEqual([second.nodeId, second.nodeId])
-    expect(performance.now() - startedAt).toBeCloseTo(2000, -2)
+    expect(performance.now() - startedAt).toBe(2000)
   })
 
   it('goes by who has taken the place of a primary', async () => {
