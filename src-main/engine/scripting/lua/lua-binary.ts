@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
+import { keepWasmCode } from './keep-code.ts'
 
 const FILE_NAME = 'liblua5.1.wasm'
 
@@ -11,8 +12,13 @@ let compiled: WebAssembly.Module | undefined
  * from source, it comes from the package.
  */
 export function luaModule(): WebAssembly.Module {
-  compiled ??= new WebAssembly.Module(readFileSync(luaBinaryPath()))
+  compiled ??= compileLua()
   return compiled
+}
+
+function compileLua(): WebAssembly.Module {
+  keepWasmCode()
+  return new WebAssembly.Module(readFileSync(luaBinaryPath()))
 }
 
 function luaBinaryPath(): string {
