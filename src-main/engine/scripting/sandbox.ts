@@ -10,7 +10,8 @@ import { GLOBALS, type LuaThread } from './lua/lua-exports.ts'
 import { LuaMachine, MachineLost } from './lua/lua-machine.ts'
 import type { LuaTable } from './lua/lua-table.ts'
 
-const STEPS_BETWEEN_CHECKS = 100_000
+/** Redis checks every 100,000 steps. But one step can take milliseconds, and a script that is checked too seldom is ended for not making way. */
+const STEPS_BETWEEN_CHECKS = 1000
 /** How often a script past its time limit pauses. */
 const SLICE_MS = 5
 /** How far past its time limit a script may run if it can't pause: inside a function of the host, or inside EXEC. */

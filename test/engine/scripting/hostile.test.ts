@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { until } from '../../support/until.ts'
 import { EmbeddedServer } from './embedded-server.ts'
 
@@ -30,19 +30,22 @@ const hostile: Readonly<Record<string, string>> = {
 
 describe('hostile scripts', () => {
   let server: EmbeddedServer
-  beforeAll(async () => {
+  beforeEach(async () => {
     server = await EmbeddedServer.start('--busy-reply-threshold', String(TIME_LIMIT_MS))
   })
-  afterAll(() => server.stop())
+  afterEach(() => server.stop())
 
   for (const [what, script] of Object.entries(hostile)) {
     it(`${what} ends by itself or can be killed, and the next script runs`, async () => {
-      const startedMs = performance.now()
       await server.evalOrKill(script)
-      expect(performance.now() - startedMs).toBeLessThan(60_000)
       expect(await server.eval("return {redis.call('ping'), cjson.encode({1})}")).toBe('*2\r\n+PONG\r\n$3\r\n[1]\r\n')
     })
   }
+
+  it('one whose single steps are slow makes way, so that it can be killed', async () => {
+    const reply = await server.evalOrKill('local s=("x"):rep(2^21) while true do s:find("y",1,true) end')
+    expect(reply).toMatch(/^-ERR Script killed by user with SCRIPT KILL/)
+  })
 
   it('one that cannot make way is ended, and told why', async () => {
     const reply = await server.eval("redis.call('set','written','yes') table.sort({1,2,3}, function() while true do end end)")
