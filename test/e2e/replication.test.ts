@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { ask } from '../sandbox/ask.ts'
 import { CHROMIUM } from '../support/browser.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
@@ -11,6 +12,8 @@ import { connectTo, Workbench } from './workbench.ts'
 
 const missing = isMissing(CHROMIUM, 'replication and sentinels in the page') || isMissing('redis-server', 'replication and sentinels in the page')
 const SETTINGS = ['--save', '', '--repl-diskless-sync-delay', '0', '--repl-backlog-size', '65536']
+/** A sentinel that gets no processor time for two seconds does nothing for this long (TILT mode). */
+const TILT_MS = 30_000
 
 /** Somebody looks at a primary, its replicas and the sentinels that watch them, while things go wrong. */
 describe.skipIf(missing)('replication and sentinels in the page', () => {
@@ -37,9 +40,11 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
   afterAll(async () => {
     await workbench?.close()
     await Promise.all(sentinels.map((sentinel) => sentinel.stop()))
+    nodes[0]?.process.child.kill('SIGCONT')
     await stopNodes(nodes)
   })
 
+  const askSentinels = (...words: string[]): Promise<string[]> => Promise.all(sentinels.map(async ({ port }) => String(await ask(port, ...words))))
   const inspector = (): Promise<string> => page.getByTestId('inspector').innerText()
 
   it('shows who copies whom, and how far each of them is', async () => {
@@ -85,11 +90,15 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
     await until('all three are up', async () => (await page.locator('[data-opinion=fine]').count()) === 3)
     expect(await page.getByTestId('failover').getAttribute('data-outcome')).toBe('none')
     await pictures('sentinels')
-    await page.waitForTimeout(2500) // The page begins to listen with its second look.
-    await nodes[0]!.call('client', 'pause', '9000', 'all')
-    await until('somebody suspects the primary', async () => (await page.locator('[data-opinion=suspected],[data-opinion=down]').count()) > 0, 20_000)
+    await until('the page listens to each of them', async () => (await askSentinels('client', 'list')).every((clients) => clients.includes(' psub=1 ')), 20_000)
+    // A failover can be over between two looks of the page. With a quorum out of reach, the sentinels stay at their suspicion.
+    await askSentinels('sentinel', 'set', 'mymaster', 'quorum', '4')
+    nodes[0]!.process.child.kill('SIGSTOP')
+    await until('all three suspect the primary', async () => (await page.locator('[data-opinion=suspected]').count()) === 3, TILT_MS + 20_000)
     await pictures('sentinels-suspect')
-    await until('it was replaced', async () => (await page.getByTestId('failover').getAttribute('data-outcome')) === 'done', 30_000)
+    await askSentinels('sentinel', 'set', 'mymaster', 'quorum', '2')
+    await until('it was replaced', async () => (await page.getByTestId('failover').getAttribute('data-outcome')) === 'done', TILT_MS + 30_000)
+    nodes[0]!.process.child.kill('SIGCONT')
     for (const step of ['suspect', 'agree', 'vote', 'lead', 'choose', 'promote', 'switch'])
       expect(await page.getByTestId(`failover-${step}`).getAttribute('data-state')).toBe('past')
     await pictures('sentinels-done')
