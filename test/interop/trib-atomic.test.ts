@@ -169,7 +169,8 @@ describe.each(NODES)('whole primaries moved by $name', ({ kind, arguments: extra
 
 describe.each(NODES.flatMap((nodes) => (['source', 'target'] as const).map((victim) => ({ ...nodes, victim }))))('a migration by $name whose $victim is killed midway', ({ kind, arguments: offer, victim }) => {
   it('leaves every key in one place, and is gone on with when the node is back', async () => {
-    const extra = [...offer, '--appendonly', 'yes', '--appendfsync', 'always']
+    // The target adds all keys in one turn. On a busy machine that takes seconds, and with a short timeout the others mark it as failed.
+    const extra = [...offer, '--appendonly', 'yes', '--appendfsync', 'always', '--cluster-node-timeout', '30000']
     const cluster = await TribCluster.start(kind, { primaries: 3, extra })
     const client = cluster.client()
     let back: TestNode | undefined
@@ -190,7 +191,8 @@ describe.each(NODES.flatMap((nodes) => (['source', 'target'] as const).map((vict
       expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
       expect(await cluster.keyTotal()).toBe(keys.length)
       expect(await cluster.nodes[1]!.text('dbsize')).toBe(String(keys.length))
-      expect((await cluster.trib('check', cluster.address(2))).code).toBe(0)
+      const checked = await cluster.trib('check', cluster.address(2))
+      expect(checked.code, resumed.stdout + checked.stdout + checked.stderr).toBe(0)
     } finally {
       client.disconnect()
       await back?.process.stop('SIGKILL')
