@@ -5,6 +5,7 @@ import { disagreements } from './agreement.ts'
 import type { ClusterView, MissingNode } from './cluster-view.ts'
 import type { Finding } from './event.ts'
 import type { SlotFact } from './plan/fix/slot-fact.ts'
+import { counted } from './transcript/counted.ts'
 import { rangesText } from './transcript/lines.ts'
 
 /** Nodes that could not be asked, or that have failed according to gossip. */
@@ -65,7 +66,7 @@ export function contestedSlots(view: ClusterView): number[] {
 export function coverageFinding(view: ClusterView): Finding | undefined {
   const uncovered = uncoveredSlots(view)
   if (uncovered.length === 0) return undefined
-  return { code: 'UNCOVERED_SLOTS', level: 'error', sentence: `Not all ${SLOT_COUNT} slots are covered by nodes.`, details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${uncovered.length} slots)`] }
+  return { code: 'UNCOVERED_SLOTS', level: 'error', sentence: `Not all ${SLOT_COUNT} slots are covered by nodes.`, details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${counted(uncovered.length, 'slot')})`] }
 }
 
 /** Slots that several primaries claim at once. */

@@ -2,6 +2,7 @@ import type { TribListener } from './event.ts'
 import { bigKeySentence } from './mover/big-keys.ts'
 import type { MoveEstimate } from './operation/move-survey.ts'
 import { rangesOf } from './plan/slot-ranges.ts'
+import { counted } from './transcript/counted.ts'
 import { bytesText, rangesText } from './transcript/lines.ts'
 
 /** Announces what a plan's moves add up to: changes of the slot map, keys, bytes, time, and keys that are too big. */
@@ -9,7 +10,7 @@ export function announceEstimates(estimates: readonly MoveEstimate[], nameOf: (n
   onEvent({ kind: 'note', text: '  Slot map changes:' })
   for (const { move, keyCount, sizeBytes } of estimates) {
     const ranges = rangesText(rangesOf([...move.slots].sort((a, b) => a - b)))
-    onEvent({ kind: 'note', text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${move.slots.length} slots, ${keyCount} keys, about ${bytesText(sizeBytes)})` })
+    onEvent({ kind: 'note', text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${counted(move.slots.length, 'slot')}, ${counted(keyCount, 'key')}, about ${bytesText(sizeBytes)})` })
   }
   for (const { move, keyCount, sizeBytes, estimatedMs, sourceName, bigKeys } of estimates) {
     onEvent({ kind: 'move-estimate', sourceId: move.sourceId, targetId: move.targetId, slotCount: move.slots.length, keyCount, sizeBytes, estimatedMs, source: sourceName, bigKeys })

@@ -10,7 +10,7 @@ const RULES: readonly Rule[] = [
   [/^Sorry, can't connect to node (\S+) .*It is (?:the server that keys are imported from|a sentinel).*$/, (node) => `The password for ${node} is missing or wrong.`],
   [/^(Sentinel .+)\. Choose one with --from-name\.$/, (words) => `${words}. Type one of these names.`],
   [/^(.+\.) --(?:renew-ttl|partial) restores .*$/s, (words) => words],
-  [/^(\d+) keys restored, (\d+) were there already.*$/, (count, kept) => `Keys restored: ${count}. Already there and left alone: ${kept}.`],
+  [/^(\d+) keys? restored, (\d+) already there.*$/, (count, kept) => `Keys restored: ${count}. Already there and left alone: ${kept}.`],
   [/^Stopped between two keys\. The backup is incomplete\. What was read so far is in (.+), in files.*$/s, (folder) => `Stopped. The backup in ${folder} is incomplete.`],
 ]
 

@@ -54,8 +54,8 @@ describe.skipIf(isMissing('redis-server', 'trib subcommands on real servers'))('
     expect(readdirSync(backup).filter((name) => name.endsWith('.jsonl'))).toHaveLength(3)
     expect(JSON.parse(readFileSync(join(backup, 'nodes.json'), 'utf8'))).toHaveLength(6)
     for (const node of cluster.nodes.slice(0, 3)) await node.call('flushall')
-    expect(await succeed('restore', seed(), backup)).toContain(`[OK] ${IMPORTED} keys restored, 0 were there already and stay as they are.`)
-    expect(await succeed('restore', seed(), backup)).toContain(`[OK] 0 keys restored, ${IMPORTED} were there already and stay as they are.`)
+    expect(await succeed('restore', seed(), backup)).toContain(`[OK] ${IMPORTED} keys restored, 0 already there and left alone.`)
+    expect(await succeed('restore', seed(), backup)).toContain(`[OK] 0 keys restored, ${IMPORTED} already there and left alone.`)
     expect(await cluster.keyTotal()).toBe(IMPORTED)
   }, 60_000)
 

@@ -35,7 +35,7 @@ describe('a big key', () => {
     const { exitCode, lines, plan } = await plannedBy(cluster, RESHARD)
     expect([exitCode, plan.steps.map((step) => step.do)]).toEqual([0, ['move-slots']])
     expect(lines).toContain(`[WARNING] ${BIG}`)
-    expect(lines).toContain('    127.0.0.1:7001 -> 127.0.0.1:7002: 0-1 (2 slots, 1 keys, about 400.0 MB)')
+    expect(lines).toContain('    127.0.0.1:7001 -> 127.0.0.1:7002: 0-1 (2 slots, 1 key, about 400.0 MB)')
   })
 
   it.each([[400_000_000, '15000', 60_000], [600_000_000, '15000', 72_000], [1_500_000_000, '100000', 180_000], [1_300_000_000, '200000', undefined]])('of %d bytes goes with a longer node timeout than %s', async (sizeBytes, usual, timeoutMs) => {

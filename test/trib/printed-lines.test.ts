@@ -33,7 +33,7 @@ describe('what trib prints', () => {
     ['an error that was found', { kind: 'finding', code: 'NODE_FAILED', level: 'error', sentence: 'Gone', details: ['here', 'there'] }, ['[ERR] Gone', '   here', '   there']],
     ['something odd that was found', { kind: 'finding', code: 'OPEN_SLOT', level: 'warning', sentence: 'Open', details: [] }, ['[WARNING] Open']],
     ["a primary's numbers", { kind: 'primary-info', nodeId: 'aaaabbbbcccc', address: 'a:1', keyCount: 1, slotCount: 2, replicaCount: 3 }, ['a:1 (aaaabbbb...) -> 1 keys | 2 slots | 3 slaves.']],
-    ['an estimate', ESTIMATE, ['  To move: 1 slots, 2 keys, about 3.0 kB, in about 400 ms.']],
+    ['an estimate', ESTIMATE, ['  To move: 1 slot, 2 keys, about 3.0 kB, in about 400 ms.']],
     ['slots that go key by key', { ...WAY, way: 'keys', command: undefined }, []],
     ['slots that go as a whole', { ...WAY, way: 'atomic', command: 'CLUSTER MIGRATION' }, ['    a:1 -> b:2: 3 slots as a whole, by CLUSTER MIGRATION']],
     ["a server's own migration", { ...MIGRATION, message: '' }, ['Migrating slots 0-2,4 from a:1 to b:2: failed']],

@@ -14,6 +14,7 @@ import { UNFINISHED, type KeyFile } from './backup-folder.ts'
 import { keepAside } from './keep-aside.ts'
 import { readSnapshot } from './snapshot-backup.ts'
 import { type KeyBatch, readStoredLine, type StoredKey } from './stored-key.ts'
+import { counted } from '../transcript/counted.ts'
 
 const BATCH = 500
 
@@ -89,10 +90,10 @@ export class KeyRestorer {
 
   private report(): void {
     const { keyCount, keptCount, endedCount, choices: { onEvent, isDryRun } } = this
-    if (endedCount > 0) onEvent({ kind: 'warning', text: `${endedCount} keys have expired since the backup and are left out. --renew-ttl restores them, too.` })
-    if (isDryRun !== true) return onEvent({ kind: 'ok', text: `${keyCount} keys restored, ${keptCount} were there already and stay as they are.` })
+    if (endedCount > 0) onEvent({ kind: 'warning', text: `Left out: ${counted(endedCount, 'key')} that expired since the backup. --renew-ttl restores such keys, too.` })
+    if (isDryRun !== true) return onEvent({ kind: 'ok', text: `${counted(keyCount, 'key')} restored, ${keptCount} already there and left alone.` })
     onEvent({ kind: 'key-count', keyCount })
-    onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${keyCount} keys would be restored where there are none.` })
+    onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${counted(keyCount, 'key')} would be restored where there are none.` })
   }
 
   private async take(keys: readonly StoredKey[], database: number): Promise<void> {
@@ -117,7 +118,7 @@ export class KeyRestorer {
     this.keptCount += busyCount
     this.keyCount += replies.filter(({ type }) => type !== 'error').length
     if (refused?.type !== 'error') return
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${this.keyCount} keys were restored before that. Remove the cause and restore again: these keys stay as they are.`])
+    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${counted(this.keyCount, 'key')} had been restored by then. Remove the cause and restore again: what is there is left alone.`])
   }
 
   private async saveOverwritten(node: TribNode, keys: readonly StoredKey[]): Promise<void> {

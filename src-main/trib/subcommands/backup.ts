@@ -11,6 +11,7 @@ import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reportCheck } from './check.ts'
+import { counted } from '../transcript/counted.ts'
 
 export interface BackupRequest extends TribAccess {
   readonly seed: NodeAddress
@@ -88,7 +89,7 @@ async function keepKeys(view: ClusterView, folder: BackupFolder, { onEvent, sign
       const { host, port } = primary.node.address
       const name = keyFileName(`${host}-${port}-${primary.myself.nodeId}`, database)
       const count = await folder.write(name, metered(keys.servedBy(primary), meter, signal))
-      onEvent({ kind: 'note', text: `${count} keys written to '${name}'` })
+      onEvent({ kind: 'note', text: `${counted(count, 'key')} written to '${name}'` })
       keyCount += count
     }
   }
@@ -111,7 +112,7 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
   const lost: string[] = []
   const name = keyFileName(MOVED, keys.database)
   const count = await folder.write(name, keys.readElsewhere((sentence) => lost.push(sentence)))
-  onEvent({ kind: 'note', text: `${count} keys that other nodes serve now written to '${name}'` })
+  onEvent({ kind: 'note', text: `${counted(count, 'key')} that moved meanwhile written to '${name}'` })
   if (lost.length === 0) return count
   const more = lost.length > MOST_NAMED ? [`    and ${lost.length - MOST_NAMED} more`] : []
   throw new TribRefusal('NEEDS_FIX', [`[ERR] ${lost.length} key(s) are at nodes that do not serve their slot, where nobody can read them:`, ...lost.slice(0, MOST_NAMED).map((one) => `    ${one}`), ...more, '    Bring them to their owners first: slotscope trib fix'])

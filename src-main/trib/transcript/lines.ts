@@ -1,6 +1,7 @@
 import type { NodeBlock, Progress, TribEvent } from '../event.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
+import { counted } from './counted.ts'
 
 /** An event as redis-trib would print it, line by line, without colours. */
 export function linesOf(event: TribEvent): string[] {
@@ -23,10 +24,10 @@ export function linesOf(event: TribEvent): string[] {
     case 'primary-info':
       return [`${event.address} (${event.nodeId.slice(0, 8)}...) -> ${event.keyCount} keys | ${event.slotCount} slots | ${event.replicaCount} slaves.`]
     case 'estimate':
-      return [`  To move: ${event.slotCount} slots, ${event.keyCount} keys, about ${bytesText(event.sizeBytes)}, in about ${durationText(event.estimatedMs)}.`]
+      return [`  To move: ${counted(event.slotCount, 'slot')}, ${counted(event.keyCount, 'key')}, about ${bytesText(event.sizeBytes)}, in about ${durationText(event.estimatedMs)}.`]
     // Users of redis-trib expect slots to move key by key, so that needs no line.
     case 'move-way':
-      return event.way === 'keys' ? [] : [`    ${event.source} -> ${event.target}: ${event.slotCount} slots as a whole, by ${event.command}`]
+      return event.way === 'keys' ? [] : [`    ${event.source} -> ${event.target}: ${counted(event.slotCount, 'slot')} as a whole, by ${event.command}`]
     case 'migration':
       return [`Migrating slots ${rangesText(event.ranges)} from ${event.source} to ${event.target}: ${event.state}${event.message === '' ? '' : ` (${event.message})`}`]
     case 'slot-moved':
@@ -34,7 +35,7 @@ export function linesOf(event: TribEvent): string[] {
     case 'progress':
       return [progressLine(event)]
     case 'following':
-      return [`    ${event.keyCount} keys copied, ${event.changesPerSecond} changes/s, ${event.waitingCount} waiting, ${durationText(event.behindMs)} behind`]
+      return [`    ${counted(event.keyCount, 'key')} copied, ${event.changesPerSecond} changes/s, ${event.waitingCount} waiting, ${durationText(event.behindMs)} behind`]
     // redis-trib has no lines for these. Users get an operation's name when it stops, or from `trib resume`.
     case 'journal':
     case 'repair':

@@ -45,7 +45,7 @@ describe('trib backup', () => {
     first.keysIn().set(keyOf(5), 'stale')
     second.keysIn().set(keyOf(5), 'value')
     const { lines } = await backup()
-    expect(lines).toContain("1 keys that other nodes serve now written to 'keys-moved-meanwhile.jsonl'")
+    expect(lines).toContain("1 key that moved meanwhile written to 'keys-moved-meanwhile.jsonl'")
     expect(valuesIn('keys-moved-meanwhile.jsonl')).toEqual(new Map([[keyOf(5), 'value']]))
   })
 
@@ -72,7 +72,7 @@ describe('trib backup', () => {
   it('has a file for each database', async () => {
     first.keysIn(3).set(keyOf(0), 'of database 3')
     const { lines } = await backup()
-    expect(lines).toContain(`1 keys written to 'db3-${fileOf(first)}'`)
+    expect(lines).toContain(`1 key written to 'db3-${fileOf(first)}'`)
     expect(valuesIn(`db3-${fileOf(first)}`)).toEqual(new Map([[keyOf(0), 'of database 3']]))
   })
 
@@ -89,7 +89,7 @@ describe('trib backup', () => {
     first.keysIn().set(keyOf(0), 'value')
     first.next(/^INFO keyspace/, new Error('NOPERM no'))
     first.next(/^DBSIZE/, new Error('NOPERM no'))
-    expect((await backup()).lines).toContain(`1 keys written to '${fileOf(first)}'`)
+    expect((await backup()).lines).toContain(`1 key written to '${fileOf(first)}'`)
   })
 
   it('gives up on a key whose expiry is never the same twice', async () => {

@@ -40,7 +40,7 @@ describe('trib check', () => {
     expect(await trib(cluster, `check ${SEED}`)).toMatchObject({ exitCode: 0, problems: [] })
     second.slots.delete(5)
     const { exitCode, lines } = await trib(cluster, `check ${SEED}`)
-    expect([exitCode, lines.at(-1)]).toEqual([1, '   Without an owner: 5 (1 slots)'])
+    expect([exitCode, lines.at(-1)]).toEqual([1, '   Without an owner: 5 (1 slot)'])
   })
 
   it('looks for several owners where that is wanted', async () => {

@@ -166,7 +166,7 @@ describe('a cluster in which something breaks meanwhile', () => {
   it('is not said to be repaired', async () => {
     first.next(/^CLUSTER COUNTKEYSINSLOT 16383$/, () => void first.slots.delete(0))
     const { exitCode, lines } = await fix()
-    expect([exitCode, lines.slice(lines.indexOf('>>> Still wrong after the repair:') + 1)]).toEqual([1, ['[ERR] Not all 16384 slots are covered by nodes.', '   Without an owner: 0 (1 slots)']])
+    expect([exitCode, lines.slice(lines.indexOf('>>> Still wrong after the repair:') + 1)]).toEqual([1, ['[ERR] Not all 16384 slots are covered by nodes.', '   Without an owner: 0 (1 slot)']])
   })
 })
 

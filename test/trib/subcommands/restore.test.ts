@@ -30,7 +30,7 @@ describe('trib restore', () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(C))
     keep('keys-y.jsonl', keyNamed(B, { ttlMs: 500 }))
     const { exitCode, lines } = await restore()
-    expect([exitCode, lines.slice(-3)]).toEqual([0, ['>>> Restoring keys from keys-x.jsonl', '>>> Restoring keys from keys-y.jsonl', '[OK] 3 keys restored, 0 were there already and stay as they are.']])
+    expect([exitCode, lines.slice(-3)]).toEqual([0, ['>>> Restoring keys from keys-x.jsonl', '>>> Restoring keys from keys-y.jsonl', '[OK] 3 keys restored, 0 already there and left alone.']])
     expect([restoredAt('a'), restoredAt('b')]).toEqual([[`RESTORE ${A} 0 value of ${A}`, `RESTORE ${B} 500 value of ${B}`], [`RESTORE ${C} 0 value of ${C}`]])
   })
 
@@ -38,7 +38,7 @@ describe('trib restore', () => {
     keep('keys-x.jsonl', keyNamed(A, { ttlMs: 5000, endsAtMs: NOW + 200 }), keyNamed(B, { ttlMs: 5000, endsAtMs: NOW }))
     const { lines } = await restore()
     expect(restoredAt('a')).toEqual([`RESTORE ${A} 200 value of ${A}`])
-    expect(lines.slice(-2)).toEqual(['[WARNING] 1 keys have expired since the backup and are left out. --renew-ttl restores them, too.', '[OK] 1 keys restored, 0 were there already and stay as they are.'])
+    expect(lines.slice(-2)).toEqual(['[WARNING] Left out: 1 key that expired since the backup. --renew-ttl restores such keys, too.', '[OK] 1 key restored, 0 already there and left alone.'])
   })
 
   it('gives them their time anew where that is wanted', async () => {
@@ -50,19 +50,19 @@ describe('trib restore', () => {
   it('leaves keys that are there, unless they are to be replaced', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
     cluster.node('a').replies[`RESTORE ${A} 0 value of ${A}`] = (command) => (command.includes('REPLACE') ? 'OK' : new Error('BUSYKEY Target key name already exists.'))
-    expect((await restore()).lines.at(-1)).toBe('[OK] 1 keys restored, 1 were there already and stay as they are.')
-    expect((await restore(' --replace')).lines.at(-1)).toBe('[OK] 2 keys restored, 0 were there already and stay as they are.')
+    expect((await restore()).lines.at(-1)).toBe('[OK] 1 key restored, 1 already there and left alone.')
+    expect((await restore(' --replace')).lines.at(-1)).toBe('[OK] 2 keys restored, 0 already there and left alone.')
   })
 
   it('says what a node refuses', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
     cluster.node('a').replies[`RESTORE ${B}`] = new Error('OOM no')
-    expect(await restore()).toMatchObject({ exitCode: 1, problems: ['[ERR] Node 127.0.0.1:7001 replied to RESTORE: OOM no', '      1 keys were restored before that. Remove the cause and restore again: these keys stay as they are.'] })
+    expect(await restore()).toMatchObject({ exitCode: 1, problems: ['[ERR] Node 127.0.0.1:7001 replied to RESTORE: OOM no', '      1 key had been restored by then. Remove the cause and restore again: what is there is left alone.'] })
   })
 
   it('counts only in a dry run', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(B, { ttlMs: 1, endsAtMs: NOW }))
-    expect((await restore(' --dry-run')).lines.at(-1)).toBe('Dry run: nothing was changed. 1 keys would be restored where there are none.')
+    expect((await restore(' --dry-run')).lines.at(-1)).toBe('Dry run: nothing was changed. 1 key would be restored where there are none.')
     expect(restoredAt('a')).toEqual([])
   })
 
@@ -105,7 +105,7 @@ describe('trib restore', () => {
 
   it('brings a thousand keys, each once', async () => {
     keep('keys-x.jsonl', ...Array.from({ length: 1001 }, (_, i) => keyNamed(`${A}${i}`)))
-    expect((await restore()).lines.at(-1)).toBe('[OK] 1001 keys restored, 0 were there already and stay as they are.')
+    expect((await restore()).lines.at(-1)).toBe('[OK] 1001 keys restored, 0 already there and left alone.')
     expect(new Set(restoredAt('a')).size).toBe(1001)
   })
 })
