@@ -3,6 +3,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { commandText } from '../../explorer/command-text.ts'
 import { isKnownToLook } from '../../explorer/connect/command-effect.ts'
 import { rangesOf } from '../plan/slot-ranges.ts'
+import { counted } from '../transcript/counted.ts'
 import { rangesText } from '../transcript/lines.ts'
 import type { SentCommands } from '../trib-node.ts'
 
@@ -85,7 +86,7 @@ function keyCountOf(command: readonly Bytes[]): number {
 function lineOf({ node, words, times, keyCount, slots }: Group): string {
   if (slots.length > 0) return `${node}> CLUSTER SETSLOT ${rangesText(rangesOf([...new Set(slots)].sort((a, b) => a - b)))} ${words}`
   if (words === 'EVAL') return `${node}> EVAL: the script that hands slots over, ${keyCount === 1 ? 'once' : `${keyCount} times`}`
-  if (words === 'EVALSHA') return `${node}> EVALSHA: the script that places and drops copies, for ${keyCount} ${keyCount === 1 ? 'key' : 'keys'}`
-  if (keyCount > 0) return `${node}> ${words}: ${keyCount} ${keyCount === 1 ? 'key' : 'keys'}`
+  if (words === 'EVALSHA') return `${node}> EVALSHA: the script that places and drops copies, for ${counted(keyCount, 'key')}`
+  if (keyCount > 0) return `${node}> ${words}: ${counted(keyCount, 'key')}`
   return times === 1 ? `${node}> ${words}` : `${node}> ${words} (${times} times)`
 }

@@ -1,3 +1,4 @@
+import { counted } from '../transcript/counted.ts'
 import { rangeCount } from './slot-ranges.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { Step } from './step.ts'
@@ -15,17 +16,17 @@ export function wordsOfPlan({ nodes, steps }: Pick<OperationPlan, 'nodes' | 'ste
 export function stepWords(step: Step, nameOf: (nodeId: string) => string): string {
   switch (step.do) {
     case 'move-slots':
-      return `move ${slots(rangeCount(step.ranges))} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
+      return `move ${counted(rangeCount(step.ranges), 'slot')} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
     case 'gather-keys':
       return `bring the keys of slot ${step.slot} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
     case 'settle-key':
       return `keep the value that ${nameOf(step.keeps === 'owner' ? step.ownerId : step.holderId)} has of a key`
     case 'add-slots':
-      return `give ${slots(rangeCount(step.ranges))} to ${nameOf(step.nodeId)}`
+      return `give ${counted(rangeCount(step.ranges), 'slot')} to ${nameOf(step.nodeId)}`
     case 'set-owner':
-      return `make ${nameOf(step.nodeId)} the owner of ${slots(rangeCount(step.ranges))}`
+      return `make ${nameOf(step.nodeId)} the owner of ${counted(rangeCount(step.ranges), 'slot')}`
     case 'tell-owner':
-      return `tell ${nameOf(step.nodeId)} that ${nameOf(step.ownerId)} owns ${slots(rangeCount(step.ranges))}`
+      return `tell ${nameOf(step.nodeId)} that ${nameOf(step.ownerId)} owns ${counted(rangeCount(step.ranges), 'slot')}`
     case 'open-slot':
       return `open slot ${step.slot} at ${nameOf(step.nodeId)} (${step.state})`
     case 'close-slot':
@@ -63,8 +64,4 @@ export function stepWords(step: Step, nameOf: (nodeId: string) => string): strin
     case 'restart':
       return `restart ${nameOf(step.nodeId)}`
   }
-}
-
-function slots(count: number): string {
-  return count === 1 ? '1 slot' : `${count} slots`
 }

@@ -1,15 +1,11 @@
 import type { Bytes } from '../../../engine/bytes.ts'
+import { counted } from '../../transcript/counted.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { durationText } from '../../transcript/lines.ts'
 import { callsIn } from './silent-changes.ts'
 
 /** How many keys are named. */
 const MOST_NAMED = 10
-
-/** A number with its noun. */
-export function count(number: number, noun: string): string {
-  return `${number} ${noun}${number === 1 ? '' : 's'}`
-}
 
 /** Names of keys on one line. */
 export function namesOf(keys: Iterable<Bytes>, total: number): string {
@@ -19,7 +15,7 @@ export function namesOf(keys: Iterable<Bytes>, total: number): string {
 
 export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   return [
-    `The cluster has ${count(taken.size, 'key')} that this import did not bring, or that clients have changed there: ${namesOf(taken, taken.size)}`,
+    `The cluster has ${counted(taken.size, 'key')} that this import did not bring, or that clients have changed there: ${namesOf(taken, taken.size)}`,
     'They stay as they are, and there is no switch-over until they are deleted in the cluster. With --replace they are overwritten.',
   ]
 }
@@ -39,7 +35,7 @@ export interface SwitchedFacts {
 /** What has happened, what is to be done now, and how to go back. */
 export function switchedLines({ source, keyCount, heldMs, isLocked, cluster, operationId, recordPath }: SwitchedFacts): string[] {
   return [
-    `The cluster has all of ${source}: ${count(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
+    `The cluster has all of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
     ...(isLocked
       ? ['The old servers answer reads, and refuse writes (NOREPLICAS).']
       : [`${source} still takes writes, as its settings can't be changed. What is written there from now on is not copied.`]),

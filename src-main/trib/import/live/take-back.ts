@@ -6,7 +6,8 @@ import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { SourceAccess } from './find-source.ts'
 import { LiveSource } from './live-source.ts'
-import { count, namesOf } from './live-words.ts'
+import { counted } from '../../transcript/counted.ts'
+import { namesOf } from './live-words.ts'
 
 const BATCH = 1000
 
@@ -74,7 +75,7 @@ export class TakeBack {
     const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`
     onEvent({
       kind: 'warning',
-      text: `The cluster keeps ${count(leftCount, 'key')}. What clients wrote there does not come back to ${source}.${changed}`,
+      text: `The cluster keeps ${counted(leftCount, 'key')}. What clients wrote there does not come back to ${source}.${changed}`,
     })
   }
 }
