@@ -10,12 +10,10 @@ import { meetEverybody, waitUntilKnown } from './meeting.ts'
 import { resetSafely } from './reset.ts'
 import { unmeet } from './unmeeting.ts'
 
-/** The nodes of a new cluster. Undoing resets them: a soft reset keeps a node's id, and needs it to have no keys. */
+/** The nodes of a new cluster. Undoing resets them until each stays alone: a soft reset keeps a node's id, and needs it to have no keys. */
 export const freshNodes: StepSpec<FreshNodesStep> = {
   perform: async () => undefined,
-  async undo({ nodeIds }, context) {
-    await Promise.all(nodeIds.map(async (nodeId) => resetSafely(await context.nodes.get(nodeId), context)))
-  },
+  undo: ({ nodeIds }, context) => unmeet(nodeIds, [], context),
 }
 
 /** Gives the nodes different epochs from the start, so that no two primaries have to resolve a collision. */

@@ -14,7 +14,8 @@ const CLEAN_LOOKS = 5
 export async function unmeet(newcomerIds: readonly string[], memberIds: readonly string[], context: OperationContext): Promise<void> {
   const newcomers = await context.nodes.all(newcomerIds)
   const members = await context.nodes.all(memberIds)
-  await waitFor(context, () => handshake([...members, ...newcomers]))
+  // Where all nodes are reset, their handshakes go with that.
+  if (members.length > 0) await waitFor(context, () => handshake([...members, ...newcomers]))
   await part(newcomerIds, newcomers, members, context)
   let cleanLooks = 0
   await waitFor(context, async () => {

@@ -167,6 +167,30 @@ describe('a node that was taken in, and is taken out again', () => {
     await expect(done).rejects.toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped while waiting.', `      ${text}`] })
   })
 
+  it.each([1, 4])('is reset again if all were new and it has read a late MEET at look %i', async (lateLook) => {
+    const cluster = new PaperCluster(3)
+    const [first, second] = cluster.nodes as [PaperNode, PaperNode]
+    let looks = 0
+    second.next(/CLUSTER RESET/, () => {
+      second.next(/CLUSTER NODES/, () => {
+        if (++looks === lateLook) second.knows.add(first.nodeId)
+        return undefined
+      }, lateLook)
+      return undefined
+    })
+    await undoStep({ do: 'fresh-nodes', nodeIds: idsOf(cluster.nodes) }, cluster.context())
+    expect([looks, ...cluster.nodes.map(({ knows }) => knows.size)]).toEqual([lateLook, 0, 0, 0])
+  })
+
+  it('is reset without a wait for handshakes if all were new, because a closed bus port never ends one', async () => {
+    const cluster = new PaperCluster(2)
+    const [first] = cluster.nodes as [PaperNode]
+    first.greetings = Infinity
+    first.next(/CLUSTER RESET/, () => void (first.greetings = 0))
+    await undoStep({ do: 'fresh-nodes', nodeIds: idsOf(cluster.nodes) }, cluster.context())
+    expect(first.heard).toEqual(['RESET SOFT'])
+  })
+
   it('stays where all were new: each of them is reset for itself', async () => {
     const cluster = new PaperCluster(3)
     await undoStep({ do: 'meet', nodeIds: idsOf(cluster.nodes) }, cluster.context())
