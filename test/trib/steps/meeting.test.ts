@@ -74,6 +74,24 @@ describe('a node that was forgotten a moment ago', () => {
   })
 })
 
+describe('a forgotten node that meets the others again by itself', () => {
+  it.each([['at the first look', [true, true, false]], ['while the ban is waited out', [false, false]]])('is not met before the minute is over if they know it %s', async (_, isKnownAtLook) => {
+    const [cluster, first, second, newcomer] = withNewcomer()
+    const startedAt = performance.now()
+    let looks = 0
+    let metAfterMs = 0
+    first.bans.add(newcomer.nodeId)
+    first.next(/CLUSTER NODES/, () => {
+      const isKnown = isKnownAtLook[looks++] ?? true
+      for (const member of [first, second]) member.knows[isKnown ? 'add' : 'delete'](newcomer.nodeId)
+      return undefined
+    }, Infinity)
+    newcomer.next(/CLUSTER MEET/, () => void (metAfterMs = performance.now() - startedAt))
+    await performStep({ do: 'meet', nodeIds: idsOf(cluster.nodes), newcomerIds: [newcomer.nodeId] }, cluster.context())
+    expect(metAfterMs).toBeGreaterThanOrEqual(60_000)
+  })
+})
+
 describe('joining', () => {
   it('takes until everybody knows everybody', async () => {
     const [cluster, first, second, newcomer] = withNewcomer()
