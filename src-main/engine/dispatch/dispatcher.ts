@@ -330,9 +330,9 @@ function enqueue(client: Client, command: QueuedCommand): void {
   client.reply.simple('QUEUED')
 }
 
-/** Ends ASKING, which holds for one command, and removes a reply that CLIENT REPLY OFF or SKIP silences (resetClient, prepareClientToWrite). */
+/** Ends ASKING, which holds for one command or transaction, and removes a reply that CLIENT REPLY OFF or SKIP silences (resetClient, prepareClientToWrite). */
 function afterCommand(client: Client, written: number): void {
-  if (client.isAsking && client.lastCommand !== 'asking') client.isAsking = false
+  if (client.isAsking && client.lastCommand !== 'asking' && client.transaction === undefined) client.isAsking = false
   if (client.replyMode === 'on') return
   client.reply.truncate(written)
   client.reply.raw(client.unsilenced)
