@@ -13,6 +13,9 @@ const SUBCOMMANDS: ReadonlyMap<string, () => Promise<CliCommand>> = new Map<stri
   ['trib', async () => (await import('./trib.ts')).tribCommand],
   ['slot', async () => (await import('./slot.ts')).slotCommand],
   ['trace', async () => (await import('./trace.ts')).traceCommand],
+  ['proxy', async () => (await import('./proxy.ts')).proxyCommand],
+  ['export', async () => (await import('./export.ts')).exportCommand],
+  ['review', async () => (await import('./review.ts')).reviewCommand],
   ['cli', async () => (await import('./cli.ts')).cliCommand],
   ['completion', async () => async (argv, io) => (await import('./completion.ts')).completionCommand(argv, io, runSlotscope)]
 ])

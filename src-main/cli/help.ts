@@ -16,6 +16,9 @@ export const SUBCOMMAND_HELP: ReadonlyMap<string, SubcommandHelp> = new Map([
   ['cli', { usage: 'cli [-c] [-h HOST] [-p PORT] [--trace] [command ...]', summary: 'work like redis-cli: at a prompt, with one command or from a pipe' }],
   ['slot', { usage: 'slot KEY... [-h HOST -p PORT] [--json]', summary: 'show the hash slot, hash tag and owner of keys' }],
   ['trace', { usage: 'trace [-h HOST -p PORT] [--json] [command ...]', summary: 'follow the redirects of a command, hop by hop' }],
+  ['proxy', { usage: 'proxy --port N [--single] HOST:PORT', summary: 'let applications reach a cluster through one local port, and report on them' }],
+  ['export', { usage: 'export compose|redis-conf|systemd|kubernetes [HOST:PORT] --out DIR', summary: 'write the files that deploy a cluster of the same shape' }],
+  ['review', { usage: 'review FILE|FOLDER [--json]', summary: 'say what a compose file or a folder of redis.conf files would form, and what is wrong' }],
   ['completion', { usage: 'completion bash|zsh|fish', summary: 'print a script that lets Tab complete subcommands and options' }]
 ])
 

@@ -29,13 +29,18 @@ export const DEFAULT_TARGET: NodeAddress = { host: '127.0.0.1', port: 6379 }
 
 /** A program with the options of {@link TargetOptions}. As in redis-cli, `-h` is the host, so only `--help` shows the help. */
 export function targetProgram(name: string, io: CliIo): Command {
-  return quietProgram(`slotscope ${name}`, io)
+  const program = quietProgram(`slotscope ${name}`, io)
     .helpOption('--help', 'show this help')
     .option('-h, --host <host>', 'any node of the cluster')
     .option('-p, --port <port>', 'its port', wholeNumber(1, 65535))
+  return withLoginOptions(program).option('--json', 'print JSON lines')
+}
+
+/** Adds the options that log in to a node. */
+export function withLoginOptions(program: Command): Command {
+  return program
     .option('--user <name>', 'user name')
     .option('-a, --pass <password>', 'password; REDISCLI_AUTH is safer, because other users cannot see it')
-    .option('--json', 'print JSON lines')
     .option('--tls', 'connect with TLS')
     .option('--cacert <file>', 'CA certificates, PEM (default: the system\'s)')
     .option('--cert <file>', 'client certificate, PEM')

@@ -2,7 +2,10 @@ import type * as v from 'valibot'
 import { appSchemas, type AppAnswers, type AppEvents } from './app.ts'
 import { clientRedirectSchemas, type ClientRedirectAnswers, type ClientRedirectEvents } from './client-redirects.ts'
 import { connectionSchemas, type ConnectionAnswers, type ConnectionEvents } from './connections.ts'
+import { deploySchemas, type DeployAnswers } from './deploy.ts'
 import { labSchemas, type LabAnswers } from './lab.ts'
+import { partitionSchemas, type PartitionAnswers } from './partition.ts'
+import { proxySchemas, type ProxyAnswers } from './proxy.ts'
 import { sandboxSchemas, type SandboxAnswers, type SandboxEvents } from './sandboxes.ts'
 import { slotSchemas, type SlotAnswers } from './slots.ts'
 import { terminalSchemas, type TerminalAnswers, type TerminalEvents } from './terminal.ts'
@@ -20,7 +23,10 @@ export const callSchemas = {
   ...appSchemas,
   ...clientRedirectSchemas,
   ...connectionSchemas,
+  ...deploySchemas,
   ...labSchemas,
+  ...partitionSchemas,
+  ...proxySchemas,
   ...sandboxSchemas,
   ...slotSchemas,
   ...terminalSchemas,
@@ -30,7 +36,7 @@ export const callSchemas = {
 } as const
 
 /** Answer types by call name. */
-export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, LabAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers {}
+export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
 export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents {}

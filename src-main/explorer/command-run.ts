@@ -2,8 +2,9 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../engine/bytes.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from './address.ts'
-import { commandText, replySummary } from './command-text.ts'
+import { commandText } from './command-text.ts'
 import { failureOfError, type ConnectFailure } from './connect-failure.ts'
+import { hopReplyOf } from './hop-reply.ts'
 import type { CommandTrace, Hop, HopReply, NodeAddress } from './hop-trace.ts'
 import type { NodeConnection } from './node-connection.ts'
 import { classifyError, parseRedirect, type Redirect } from './redirect.ts'
@@ -48,8 +49,6 @@ interface Target {
 const MAX_TRYAGAIN_RETRIES = 6
 const MAX_CLUSTERDOWN_RETRIES = 3
 const FIRST_BACKOFF_MS = 25
-/** Longer error messages are cut in the trace: scripts can produce very long ones. */
-const MOST_MESSAGE_CHARS = 2000
 /** A node may be asked again while a new configuration spreads. More visits than this are a loop. */
 const MAX_VISITS = 3
 
@@ -120,7 +119,7 @@ export class CommandRun {
       const connection = await this.host.connectionTo(target.address)
       // Nothing may come between ASKING and the command, so both go out in one write.
       const reply = target.asking ? (await connection.pipeline([['ASKING'], this.args]))[1]! : await connection.send(this.args, this.timeoutMs)
-      this.addHop(target, sentAtMs, performance.now() - sentAt, this.hopReply(reply, target.address))
+      this.addHop(target, sentAtMs, performance.now() - sentAt, hopReplyOf(reply, target.address.host))
       return reply
     } catch (error) {
       const failure = failureOfError(error, target.address)
@@ -136,16 +135,6 @@ export class CommandRun {
     const hop: Hop = { node: target.address, nodeId, shard: known?.shard, reason: target.reason, asking: target.asking, sentAtMs, durationMs, reply }
     this.hops.push(hop)
     this.listener?.onHop?.(hop)
-  }
-
-  private hopReply(reply: RespValue, asked: NodeAddress): HopReply {
-    if (reply.type !== 'error') return { kind: 'reply', summary: replySummary(reply) }
-    const redirect = parseRedirect(reply.message, asked.host)
-    if (redirect) return redirect
-    const kind = classifyError(reply.message)
-    const message = reply.message.length > MOST_MESSAGE_CHARS ? `${reply.message.slice(0, MOST_MESSAGE_CHARS)}…` : reply.message
-    if (kind !== 'other') return { kind, message }
-    return { kind: 'error', code: /^[A-Z]{1,32}/.exec(message)?.[0] ?? 'ERR', message }
   }
 
   /** Where to go after a reply; undefined when the reply is final. */

@@ -5,6 +5,8 @@ import { parseKeySpec, positionsOf, type KeySpec } from './key-spec.ts'
 
 interface CommandEntry {
   readonly name: string
+  /** The number of words, or the least number if it is negative. */
+  readonly arity: number
   readonly flags: ReadonlySet<string>
   readonly firstKey: number
   readonly lastKey: number
@@ -16,6 +18,9 @@ interface CommandEntry {
 /** The server's own COMMAND table: names, flags and key positions. */
 export class CommandTable {
   private readonly commands: ReadonlyMap<string, CommandEntry>
+  /** Callers ask several things about one command, and pipes and the proxy about millions with the same name. */
+  private lastName: Bytes | undefined
+  private lastEntry: CommandEntry | undefined
 
   private constructor(commands: ReadonlyMap<string, CommandEntry>) {
     this.commands = commands
@@ -56,8 +61,22 @@ export class CommandTable {
     return this.find(args) !== undefined
   }
 
+  /** Whether the command is one that has keys, even if none can be found in these arguments. */
+  takesKeys(args: readonly Bytes[]): boolean {
+    const entry = this.find(args)
+    return entry !== undefined && (entry.keySpecs.length > 0 || entry.firstKey > 0 || entry.flags.has('movablekeys'))
+  }
+
+  /** Whether the server knows this command and its subcommand, and takes that many arguments for it. */
+  accepts(args: readonly Bytes[]): boolean {
+    const entry = this.find(args)
+    if (entry === undefined || (entry.subcommands.size > 0 && args.length > 1)) return false
+    return entry.arity < 0 ? args.length >= -entry.arity : args.length === entry.arity
+  }
+
   private find(args: readonly Bytes[]): CommandEntry | undefined {
-    const entry = this.commands.get(asciiLower(args[0]) ?? '')
+    if (args[0] !== this.lastName) this.lastEntry = this.commands.get(asciiLower((this.lastName = args[0])) ?? '')
+    const entry = this.lastEntry
     return (args.length > 1 && entry?.subcommands.size !== 0 ? entry?.subcommands.get(asciiLower(args[1]!)) : undefined) ?? entry
   }
 }
@@ -103,6 +122,7 @@ function entryOf(fields: readonly RespValue[]): CommandEntry | undefined {
   if (name === undefined) return undefined
   return {
     name,
+    arity: positionOf(fields[1]),
     flags: new Set((replyItems(fields[2]) ?? []).map((flag) => replyBytes(flag) ?? '')),
     firstKey: positionOf(fields[3]),
     lastKey: positionOf(fields[4]),

@@ -5,6 +5,7 @@ import type { Emit, EventSink, Session, SessionOpener } from '../contract/sessio
 import { journalPlace } from '../trib/api.ts'
 import { ProfileStore } from '../explorer/connect/profile-store.ts'
 import { SessionSecrets, type SecretStore } from '../explorer/connect/secret-store.ts'
+import type { KeySet } from '../partition/key-set.ts'
 import { appDataFolder } from '../sandbox/app-data.ts'
 import { appCalls } from './app.ts'
 import type { CallTable } from './call-table.ts'
@@ -12,10 +13,13 @@ import { changeCalls, Changes } from './changes.ts'
 import { clientRedirectCalls, ClientRedirects } from './client-redirects.ts'
 import { connectionCalls } from './connection.ts'
 import { Connections } from './connections.ts'
+import { deployCalls } from './deploy.ts'
 import { dispatch } from './dispatch.ts'
 import { EventOutbox } from './event-outbox.ts'
 import { LabBenches, labCalls } from './lab.ts'
+import { partitionCalls } from './partition.ts'
 import { profileCalls, Profiles } from './profiles.ts'
+import { Proxies, proxyCalls } from './proxy.ts'
 import { sandboxCalls, Sandboxes } from './sandbox.ts'
 import { slotCalls } from './slot.ts'
 import { slotLoadCalls } from './slots.ts'
@@ -57,6 +61,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   const lab = new LabBenches(connections, log)
   const changes = new Changes(connections, broadcast, journalPlace(process.env))
   const clientRedirects = new ClientRedirects(connections, sandboxes)
+  const keySets = new Map<string, KeySet>()
   const table: CallTable = {
     ...appCalls({ version, shell }),
     ...sandboxCalls(sandboxes),
@@ -71,6 +76,9 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...changeCalls(changes),
     ...clientRedirectCalls(clientRedirects),
     ...labCalls(lab, connections),
+    ...partitionCalls(connections, keySets),
+    ...proxyCalls(new Proxies(connections)),
+    ...deployCalls(connections),
   }
 
   const openSession = (sink: EventSink): Session => {
@@ -87,18 +95,18 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
         terminals.closeOf(sessionId)
         clientRedirects.closeOf(sessionId)
         lab.closeOf(sessionId)
+        keySets.delete(sessionId)
       },
     }
   }
 
-  return {
-    openSession,
-    underWay: () => workUnderWay({ connections, sandboxes, terminals, changes }),
-    async close() {
-      terminals.closeAll()
-      await changes.close()
-      await sandboxes.close()
-      await connections.closeAll()
-    },
-  }
+  const parts = { connections, sandboxes, terminals, changes }
+  return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts) }
+}
+
+async function closeAll({ connections, sandboxes, terminals, changes }: Parameters<typeof workUnderWay>[0]): Promise<void> {
+  terminals.closeAll()
+  await changes.close()
+  await sandboxes.close()
+  await connections.closeAll()
 }

@@ -1,8 +1,10 @@
 import { Refusal } from '../contract/errors.ts'
 import type { ErrorCode, RefusedField } from '../contract/errors.ts'
+import { DeployRefusal } from '../deploy/blueprint.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import { MigrationRefusal } from '../explorer/slot-migration.ts'
 import type { ConnectFailureReason } from '../explorer/connect-failure.ts'
+import { ProxyRefusal } from '../proxy/listener.ts'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import type { SandboxRefusalCode } from '../sandbox/refusal.ts'
 import { TribRefusal } from '../trib/api.ts'
@@ -80,7 +82,8 @@ export async function refusing<T>(step: Promise<T>, fieldOf: (refusal: TribRefus
   } catch (failure) {
     if (failure instanceof SandboxRefusal) throw new Refusal(OF_SANDBOX[failure.code], failure.message, FIELDS[failure.code])
     if (failure instanceof ConnectFailure) throw new Refusal(OF_CONNECT[failure.reason], failure.message)
-    if (failure instanceof MigrationRefusal) throw new Refusal('REFUSED', failure.message)
+    if (failure instanceof ProxyRefusal) throw new Refusal('REFUSED', failure.message, failure.reason === 'port-in-use' ? 'port' : undefined)
+    if (failure instanceof MigrationRefusal || failure instanceof DeployRefusal) throw new Refusal('REFUSED', failure.message)
     if (failure instanceof TribRefusal) throw new Refusal(OF_TRIB[failure.code], failure.message, fieldOf(failure))
     throw failure
   }

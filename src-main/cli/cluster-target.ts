@@ -1,0 +1,54 @@
+import { join } from 'node:path'
+import { type Command, InvalidArgumentError } from 'commander'
+import { NetworkPath } from '../explorer/connect/network-path.ts'
+import { credentialsOf, pathOfProfile } from '../explorer/connect/profile-path.ts'
+import { ProfileStore } from '../explorer/connect/profile-store.ts'
+import { readTypedAddress } from '../explorer/connect/typed-address.ts'
+import { type Credentials, passwordOfEnvironment } from '../explorer/credentials.ts'
+import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { appDataFolder } from '../sandbox/app-data.ts'
+import type { CliIo } from './io.ts'
+import { DEFAULT_TARGET, targetCredentials, type TargetOptions, targetTls, withLoginOptions } from './target-options.ts'
+
+/* A cluster as a subcommand's operand: an address with redis-cli's options, or a connection that was saved in the app. */
+
+export interface ClusterOptions extends Omit<TargetOptions, 'host' | 'port'> {
+  readonly connection?: string
+  readonly allowForeignHosts?: boolean
+}
+
+export interface ClusterTarget {
+  readonly seed: NodeAddress
+  /** The caller closes it. */
+  readonly path: NetworkPath
+  readonly credentials: Credentials | undefined
+}
+
+export function withClusterOptions(program: Command): Command {
+  return withLoginOptions(program)
+    .option('--connection <name>', 'instead of HOST:PORT, a connection saved in the app, with its TLS, SSH tunnel and address map')
+    .option('--allow-foreign-hosts', 'connect to other machines that a node on this one names')
+}
+
+/** A commander parser for HOST:PORT. */
+export function addressOperand(text: string): NodeAddress {
+  const address = readTypedAddress(text)
+  if (address === undefined) throw new InvalidArgumentError('An address such as 127.0.0.1:7000 is needed.')
+  return { ...address, host: address.host || DEFAULT_TARGET.host }
+}
+
+/** Ends the program with a usage error unless exactly one of the two is given. @throws UnreadableFile, ConnectFailure */
+export function clusterTarget(program: Command, seed: NodeAddress | undefined, options: ClusterOptions, io: CliIo): ClusterTarget {
+  const name = options.connection
+  if (seed !== undefined && name === undefined) {
+    return { seed, credentials: targetCredentials(options, io), path: new NetworkPath({ seeds: [seed], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts }) }
+  }
+  if (seed !== undefined || name === undefined) return program.error('error: name the cluster by HOST:PORT or by --connection, and not by both')
+  const saved = new ProfileStore(join(appDataFolder(), 'connections.json')).list()
+  const profile = saved.find((each) => each.name === name)
+  if (profile === undefined) return program.error(`error: no saved connection is called ${JSON.stringify(name)}. There are: ${saved.flatMap((each) => (each.name === undefined ? [] : [JSON.stringify(each.name)])).join(', ') || 'none'}`)
+  // The app keeps its secrets in the keychain, which only the app can read.
+  const secrets = { password: options.pass ?? (passwordOfEnvironment(io.env) || undefined), sshPassword: io.env['SLOTSCOPE_SSH_PASSWORD'], sshPassphrase: io.env['SLOTSCOPE_SSH_PASSPHRASE'], tlsPassphrase: io.env['SLOTSCOPE_TLS_PASSPHRASE'] }
+  const path = pathOfProfile(profile, secrets)
+  return { seed: path.natMap.announcedOf(profile.seeds[0]!), path, credentials: credentialsOf({ ...profile, username: options.user ?? profile.username }, secrets) }
+}

@@ -1,0 +1,61 @@
+import { Argument, type Command } from 'commander'
+import { type Blueprint, DeployRefusal, plannedBlueprint } from '../deploy/blueprint.ts'
+import type { DeployFormat } from '../deploy/deploy-data.ts'
+import { DEFAULT_LAYOUT, exportFiles, FORMATS, writeFiles } from '../deploy/export.ts'
+import { blueprintOfPlan, readBlueprint } from '../deploy/read-blueprint.ts'
+import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { UsageError } from '../trib/command-line/arguments.ts'
+import { loadPlan } from '../trib/command-line/plan-file.ts'
+import { quietProgram, runProgram } from './arguments.ts'
+import { addressOperand, type ClusterOptions, clusterTarget, withClusterOptions } from './cluster-target.ts'
+import type { CliIo } from './io.ts'
+import { tellFailure } from './target-options.ts'
+import { wholeNumber } from './whole-number.ts'
+
+interface Options extends ClusterOptions {
+  readonly out: string
+  readonly name: string
+  readonly firstPort: number
+  readonly announce?: string
+  readonly plan?: string
+  readonly masters?: number
+  readonly replicas?: number
+}
+
+/** `slotscope export FORMAT [HOST:PORT] --out DIR` */
+export async function exportCommand(argv: string[], io: CliIo): Promise<number> {
+  let exitCode = 0
+  const program = quietProgram('slotscope export', io)
+    .description('Writes the files that deploy a cluster with the shards, slots and main settings of a running one, of a plan, or of the numbers that you give. Keys and secrets are not in them.')
+    .addArgument(new Argument('<format>').choices(Object.keys(FORMATS)))
+    .argument('[host:port]', 'any node of the cluster', addressOperand)
+    .requiredOption('--out <folder>', 'where the files go; none is ever replaced')
+    .option('--plan <file>', 'instead of a cluster, a plan that `trib create --plan-out` has saved')
+    .option('--masters <count>', 'instead of a cluster, so many primaries (3)', wholeNumber(1, 500))
+    .option('--replicas <count>', 'and so many replicas for each (1)', wholeNumber(0, 8))
+    .option('--name <name>', 'of the units, or of the StatefulSet', DEFAULT_LAYOUT.name)
+    .option('--first-port <port>', 'of the first node', wholeNumber(1, 55535), DEFAULT_LAYOUT.firstPort)
+    .option('--announce <ip>', 'the address at which clients will reach the nodes')
+  withClusterOptions(program).action(async (format: DeployFormat, seed: NodeAddress | undefined, options: Options) => {
+    try {
+      const files = exportFiles(format, await blueprintOf(program, seed, options, io), { name: options.name, firstPort: options.firstPort, host: options.announce })
+      writeFiles(options.out, files)
+      io.stdout.write(`Wrote to ${options.out}:\n${files.map(({ path }) => `  ${path}\n`).join('')}README.md says how to start it.\n`)
+    } catch (error) {
+      if (error instanceof DeployRefusal || error instanceof UsageError) io.stderr.write(`${error.message}\n`)
+      else tellFailure(error, options, io)
+      exitCode = 1
+    }
+  })
+  return runProgram(program, argv, () => exitCode)
+}
+
+async function blueprintOf(program: Command, seed: NodeAddress | undefined, options: Options, io: CliIo): Promise<Blueprint> {
+  const { plan, masters, replicas, connection } = options
+  const isRunning = seed !== undefined || connection !== undefined
+  if ([isRunning, plan !== undefined, masters !== undefined || replicas !== undefined].filter(Boolean).length > 1) program.error('error: give only one of a cluster, --plan, and --masters with --replicas')
+  if (plan !== undefined) return blueprintOfPlan(loadPlan(plan))
+  if (!isRunning) return plannedBlueprint(masters ?? 3, replicas ?? 1)
+  const { seed: address, path, credentials } = clusterTarget(program, seed, options, io)
+  return readBlueprint({ address, path, credentials }).finally(() => path.close())
+}

@@ -1,0 +1,67 @@
+import { SLOT_COUNT } from '../engine/key-slot.ts'
+import { replyBytes } from '../engine/resp/reply-value.ts'
+import { type ClusterNodeLine, countSlots, parseClusterNodes, parseInfoFields } from '../explorer/cluster-nodes-text.ts'
+import { ConnectFailure, failureOfReply } from '../explorer/connect-failure.ts'
+import { fieldMap } from '../explorer/key-spec.ts'
+import { NodeConnection, type NodeConnectionOptions } from '../explorer/node-connection.ts'
+import type { OperationPlan } from '../trib/plan/operation-plan.ts'
+import { type Blueprint, DEFAULT_SETTINGS, DEFAULT_VERSION, DeployRefusal, plannedBlueprint } from './blueprint.ts'
+
+const ASK_TIMEOUT_MS = 10_000
+/** What decides how a cluster behaves, and not where it runs. Every server from 5.0 on knows them. */
+const CARRIED = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']
+/** A server's words go into files that others run. These can't be more than one value. */
+const PLAIN_VALUE = /^[\w $-]{0,200}$/
+
+/** The shape and settings of a running cluster, as one of its nodes has them. @throws ConnectFailure, DeployRefusal */
+export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
+  const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
+  try {
+    const [nodes, info, ...configs] = await connection.pipeline([['CLUSTER', 'NODES'], ['INFO', 'server'], ...CARRIED.map((name) => ['CONFIG', 'GET', name])])
+    if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
+    const settings = CARRIED.flatMap((name, at) => settingLine(name, replyBytes(fieldMap(configs[at]).get(name))))
+    return {
+      ...serverOf(parseInfoFields(replyBytes(info) ?? '')),
+      shards: checkedShards(shardsOf(parseClusterNodes(replyBytes(nodes) ?? ''))),
+      // Hosted servers often don't allow CONFIG.
+      settings: settings.length > 0 ? settings : DEFAULT_SETTINGS,
+      needsPassword: (options.credentials?.password ?? '') !== '',
+    }
+  } finally {
+    connection.close()
+  }
+}
+
+/** The cluster that a saved plan of `trib create` would make. @throws DeployRefusal */
+export function blueprintOfPlan({ kind, nodes, steps }: OperationPlan): Blueprint {
+  if (kind !== 'create') throw new DeployRefusal('Only a plan of `trib create` describes a whole cluster. Carry this one out, and export the cluster then.')
+  const shards = steps.flatMap((step) => (step.do === 'add-slots' ? [step] : [])).map(({ nodeId, ranges }) => ({
+    slotRanges: ranges,
+    replicaCount: steps.filter((step) => step.do === 'replicate' && step.primaryId === nodeId && nodes.some((node) => node.nodeId === step.nodeId)).length,
+  }))
+  return { ...plannedBlueprint(1, 0), shards: checkedShards(shards) }
+}
+
+function shardsOf(lines: readonly ClusterNodeLine[]): Blueprint['shards'] {
+  const primaries = lines.filter(({ role, slotRanges }) => role === 'primary' && slotRanges.length > 0).sort((a, b) => a.slotRanges[0]![0] - b.slotRanges[0]![0])
+  return primaries.map(({ nodeId, slotRanges }) => ({ slotRanges, replicaCount: lines.filter(({ primaryId }) => primaryId === nodeId).length }))
+}
+
+function checkedShards(shards: Blueprint['shards']): Blueprint['shards'] {
+  const ranges = shards.flatMap(({ slotRanges }) => slotRanges)
+  const isSound = ranges.every((range) => Array.isArray(range) && range.every(Number.isInteger)) && ranges.toSorted((a, b) => a[0] - b[0]).every(([first], at, sorted) => first === (sorted[at - 1]?.[1] ?? -1) + 1)
+  if (!isSound || countSlots(ranges) !== SLOT_COUNT) throw new DeployRefusal(`Not each of the ${SLOT_COUNT} slots has exactly one owner, so a copy would not work either. Run \`trib check\`.`)
+  return shards
+}
+
+function serverOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' | 'version'> {
+  const server = info.has('valkey_version') ? 'valkey' : 'redis'
+  return { server, version: /^\d{1,3}\.\d{1,3}/.exec(info.get(`${server}_version`) ?? '')?.[0] ?? DEFAULT_VERSION }
+}
+
+function settingLine(name: string, value: string | undefined): string[] {
+  if (value === undefined || !PLAIN_VALUE.test(value)) return []
+  // Before 7.0 each line of `save` takes one pair.
+  if (name === 'save' && value !== '') return (value.match(/\d+ \d+/g) ?? []).map((pair) => `save ${pair}`)
+  return [`${name} ${/^[\w-]+$/.test(value) ? value : `"${value}"`}`]
+}

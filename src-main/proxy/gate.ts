@@ -1,0 +1,77 @@
+import { createHash, timingSafeEqual } from 'node:crypto'
+import type { Bytes } from '../engine/bytes.ts'
+import { AUTHENTICATED_LIMITS, UNAUTHENTICATED_LIMITS } from '../engine/resp/request-decoder.ts'
+import { bytesFromText } from '../engine/text.ts'
+import type { ClientPort, Session } from './client-port.ts'
+import { helloOption } from './greeting.ts'
+import { errorReply, OK } from './replies.ts'
+
+/**
+ * As whom applications act. `own`: they log in with users of the cluster, whose ACL decides. `lent`: they act as the proxy's user, after
+ * giving this password if there is one.
+ */
+export type ProxyLogin = { readonly kind: 'own' } | { readonly kind: 'lent'; readonly username?: string | undefined; readonly password?: string | undefined }
+
+const NOAUTH = errorReply('NOAUTH Authentication required.')
+const WRONGPASS = errorReply('WRONGPASS invalid username-password pair or user is disabled.')
+
+/** Stands before a session whose login is lent. It answers AUTH itself, and lets nothing else pass without the password. */
+export class Gate implements Session {
+  readonly #login: Extract<ProxyLogin, { kind: 'lent' }>
+  readonly #port: ClientPort
+  readonly #session: Session
+  #isOpen = false
+
+  constructor(login: Extract<ProxyLogin, { kind: 'lent' }>, port: ClientPort, session: Session) {
+    this.#login = login
+    this.#port = port
+    this.#session = session
+    this.#setOpen(login.password === undefined)
+  }
+
+  get isBlocked(): boolean {
+    return this.#session.isBlocked
+  }
+
+  take(name: string, args: readonly Bytes[]): boolean {
+    if (name === 'auth') return this.#say(this.#auth(args))
+    const login = name === 'hello' ? helloOption(args, 'auth') : undefined
+    if (login !== undefined) return this.#admits(args[login + 1]!, args[login + 2]!) ? this.#session.take(name, args.toSpliced(login, 3)) : this.#say(WRONGPASS)
+    if (!this.#isOpen && name !== 'quit') return this.#say(NOAUTH)
+    if (!this.#session.take(name, args)) return false
+    if (name === 'reset' && args.length === 1) this.#setOpen(this.#login.password === undefined)
+    return true
+  }
+
+  close(): void {
+    this.#session.close()
+  }
+
+  #auth(args: readonly Bytes[]): Bytes {
+    if (args.length < 2 || args.length > 3) return errorReply(args.length < 2 ? "ERR wrong number of arguments for 'auth' command" : 'ERR syntax error')
+    return this.#admits(args.length === 3 ? args[1]! : 'default', args.at(-1)!) ? OK : WRONGPASS
+  }
+
+  /** Without a password of its own the proxy takes any, so that an application's settings need no change. */
+  #admits(username: Bytes, password: Bytes): boolean {
+    const wanted = this.#login
+    const isRight = wanted.password === undefined || (timingSafeEqual(digestOf(password), digestOf(bytesFromText(wanted.password))) && username === bytesFromText(wanted.username ?? 'default'))
+    if (isRight) this.#setOpen(true)
+    return isRight
+  }
+
+  #setOpen(isOpen: boolean): void {
+    this.#isOpen = isOpen
+    this.#port.limits = isOpen ? AUTHENTICATED_LIMITS : UNAUTHENTICATED_LIMITS
+  }
+
+  /** A connection that subscribes or monitors has no turns, but it is idle then, too. */
+  #say(reply: Bytes): true {
+    this.#port.say(reply)
+    return true
+  }
+}
+
+function digestOf(secret: Bytes): Buffer {
+  return createHash('sha256').update(secret, 'latin1').digest()
+}

@@ -1,0 +1,52 @@
+import type { Bytes } from '../engine/bytes.ts'
+import { requestBytes } from '../engine/resp/request-bytes.ts'
+import type { Protocol } from './replies.ts'
+
+/** What a connection has told its node that changes the replies to later commands. Connections with the same greeting can share a link. */
+export interface Greeting {
+  /** The whole AUTH command. */
+  readonly auth: readonly Bytes[] | undefined
+  readonly protocol: Protocol
+  readonly db: Bytes
+  /** It has sent READONLY. */
+  readonly readsFromReplicas: boolean
+}
+
+export function firstGreeting(auth: readonly Bytes[] | undefined): Greeting {
+  return { auth, protocol: 2, db: '0', readsFromReplicas: false }
+}
+
+export function commandsOf({ auth, protocol, db, readsFromReplicas }: Greeting): (readonly Bytes[])[] {
+  return [...(auth ? [auth] : []), ...(protocol === 3 ? [['HELLO', '3']] : []), ...(db === '0' ? [] : [['SELECT', db]]), ...(readsFromReplicas ? [['READONLY']] : [])]
+}
+
+/** The same text for equal greetings. It contains the password. */
+export function keyOf(greeting: Greeting): Bytes {
+  return commandsOf(greeting).map(requestBytes).join('')
+}
+
+/**
+ * The greeting after a command, if the node accepts that command.
+ * @param name of the command, in lower case
+ * @returns undefined for commands that have nothing to do with it
+ */
+export function greetingAfter(greeting: Greeting, name: string, args: readonly Bytes[]): Greeting | undefined {
+  if (name === 'auth') return { ...greeting, auth: args }
+  if (name === 'select') return { ...greeting, db: args[1] ?? '' }
+  if (name === 'readonly' || name === 'readwrite') return { ...greeting, readsFromReplicas: name === 'readonly' }
+  if (name !== 'hello') return undefined
+  const login = helloOption(args, 'auth')
+  return { ...greeting, protocol: args[1] === undefined ? greeting.protocol : args[1] === '3' ? 3 : 2, auth: login === undefined ? greeting.auth : ['AUTH', ...args.slice(login + 1, login + 3)] }
+}
+
+/** Where an option stands in `HELLO 3 AUTH user password SETNAME name`; undefined if it is not there, or not whole. */
+export function helloOption(args: readonly Bytes[], option: 'auth' | 'setname'): number | undefined {
+  for (let at = 2; at < args.length; ) {
+    const isAuth = /^auth$/i.test(args[at]!)
+    const end = at + (isAuth ? 3 : 2)
+    if (end > args.length || !(isAuth || /^setname$/i.test(args[at]!))) return undefined
+    if (isAuth === (option === 'auth')) return at
+    at = end
+  }
+  return undefined
+}

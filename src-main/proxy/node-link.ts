@@ -1,0 +1,173 @@
+import { Socket } from 'node:net'
+import type { Bytes } from '../engine/bytes.ts'
+import { requestBytes } from '../engine/resp/request-bytes.ts'
+import { ConnectFailure, failureOfError } from '../explorer/connect-failure.ts'
+import type { NetworkPath } from '../explorer/connect/network-path.ts'
+import { checkIdentity } from '../explorer/connect/node-identity.ts'
+import type { NodeStream } from '../explorer/connect/node-stream.ts'
+import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { inTime } from '../explorer/in-time.ts'
+import { noteOwnSocket } from '../explorer/own-sockets.ts'
+import { Fifo } from './fifo.ts'
+import { commandsOf, type Greeting } from './greeting.ts'
+import { decoded, isError, messageOf } from './replies.ts'
+import { ReplyCutter } from './reply-cutter.ts'
+
+const CONNECT_TIMEOUT_MS = 5000
+const SILENCE_MS = 2000
+/** More is written at once, without a wait for the end of the turn. */
+const MOST_GATHERED_BYTES = 256 * 1024
+
+/** Whoever waits for the reply to a command. Exactly one of the two is called. */
+export interface Waiter {
+  onReply(reply: Bytes): void
+  /** @param wasSent the node may have run the command */
+  onLost(failure: ConnectFailure, wasSent: boolean): void
+}
+
+/** The node has refused a command of the greeting. */
+export class GreetingRefused extends ConnectFailure {
+  readonly reply: Bytes
+
+  constructor(address: NodeAddress, reply: Bytes) {
+    super('refused', address, messageOf(reply))
+    this.reply = reply
+  }
+}
+
+/**
+ * A connection to one node that carries commands and replies as bytes. It can be used at once: commands wait until it is open and the node
+ * has accepted the greeting. All commands of one turn of the event loop go out in one write. A link that is lost stays closed.
+ */
+export class NodeLink {
+  readonly address: NodeAddress
+  /** Sees each reply first, and returns true for one that is no answer to a waiting command. */
+  takesPush: ((reply: Bytes) => boolean) | undefined
+  /** Resolves when the link is open, or with the reason why it won't be. */
+  readonly opened: Promise<ConnectFailure | undefined>
+  readonly #cutter = new ReplyCutter()
+  readonly #waiters = new Fifo<Waiter>()
+  readonly #greeters: ((reply: Bytes) => void)[] = []
+  readonly #closeListeners = new Set<(failure: ConnectFailure) => void>()
+  #stream: NodeStream | undefined
+  #isOpen = false
+  #output: Bytes = ''
+  #failure: ConnectFailure | undefined
+
+  constructor(address: NodeAddress, path: NetworkPath, greeting: Greeting) {
+    this.address = address
+    this.opened = this.#open(path, greeting).catch((error: unknown) => this.close(failureOfError(error, address))).then(() => this.#failure)
+  }
+
+  get isClosed(): boolean {
+    return this.#failure !== undefined
+  }
+
+  /** @param waiter undefined for a command whose replies `takesPush` takes */
+  send(args: readonly Bytes[], waiter: Waiter | undefined): void {
+    if (this.#failure !== undefined) return waiter?.onLost(this.#failure, false)
+    if (waiter !== undefined) this.#waiters.push(waiter)
+    if (this.#output === '') setImmediate(this.#flush)
+    this.#output += requestBytes(args)
+    if (this.#output.length > MOST_GATHERED_BYTES) this.#flush()
+  }
+
+  /** @throws ConnectFailure */
+  ask(args: readonly Bytes[]): Promise<Bytes> {
+    return new Promise((onReply, onLost) => this.send(args, { onReply, onLost }))
+  }
+
+  /** @returns a function that removes the listener */
+  onClosed(listener: (failure: ConnectFailure) => void): () => void {
+    this.#closeListeners.add(listener)
+    return () => this.#closeListeners.delete(listener)
+  }
+
+  /** Closes once the node has read what was sent. */
+  end(): void {
+    if (!this.#isOpen || this.isClosed) return this.close()
+    this.#flush()
+    this.#stream!.end()
+    setTimeout(() => this.close(), SILENCE_MS).unref()
+  }
+
+  /** For a node that the cluster has given up. One that has only lost its slots still answers, and its link stays. */
+  closeIfSilent(): void {
+    const waiter = this.#waiters.first
+    const check = (): void => {
+      if (this.#waiters.first === waiter) this.close(new ConnectFailure('timeout', this.address, 'the cluster has given this node up'))
+    }
+    if (waiter !== undefined) setTimeout(check, SILENCE_MS).unref()
+  }
+
+  close(failure = new ConnectFailure('lost', this.address, 'Connection closed')): void {
+    if (this.#failure !== undefined) return
+    this.#failure = failure
+    this.#stream?.destroy()
+    for (const listener of this.#closeListeners) listener(failure)
+    for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) waiter.onLost(failure, this.#isOpen)
+  }
+
+  async #open(path: NetworkPath, greeting: Greeting): Promise<void> {
+    const { address } = this
+    if (path.isForeign(address)) throw new ConnectFailure('foreign', address, '')
+    const stream = await path.dial(address, CONNECT_TIMEOUT_MS)
+    if (this.isClosed) return void stream.destroy()
+    this.#listenTo(stream)
+    for (const args of commandsOf(greeting)) {
+      const reply = await this.#greet(args)
+      if (isError(reply)) throw new GreetingRefused(address, reply)
+    }
+    // A node doesn't tell its id before a login. The slot map's own connections check it, then.
+    await checkIdentity(address, path.expectedIdAt(address), async (args) => decoded(await this.#greet(args))).catch((error: unknown) => {
+      if (!(error instanceof ConnectFailure) || (error.reason !== 'no-auth' && error.reason !== 'no-permission')) throw error
+    })
+    this.#isOpen = true
+    this.#flush()
+  }
+
+  #listenTo(stream: NodeStream): void {
+    this.#stream = stream
+    if (stream instanceof Socket) noteOwnSocket(stream)
+    stream.setKeepAlive(true, CONNECT_TIMEOUT_MS)
+    stream.on('data', (chunk: Buffer) => this.#receive(chunk))
+    stream.on('error', (error) => this.close(failureOfError(error, this.address)))
+    stream.on('close', () => this.close(new ConnectFailure('lost', this.address, 'Server closed the connection')))
+    if (stream.destroyed) throw stream.errored ?? new ConnectFailure('lost', this.address, 'Server closed the connection')
+  }
+
+  async #greet(args: readonly Bytes[]): Promise<Bytes> {
+    const { promise, resolve, reject } = Promise.withResolvers<Bytes>()
+    const unlisten = this.onClosed(reject)
+    this.#greeters.push(resolve)
+    this.#stream!.write(requestBytes(args), 'latin1')
+    const reply = await inTime(promise, CONNECT_TIMEOUT_MS).finally(unlisten)
+    if (reply === undefined) throw new ConnectFailure('timeout', this.address, `no reply within ${CONNECT_TIMEOUT_MS} ms`)
+    return reply
+  }
+
+  readonly #flush = (): void => {
+    if (!this.#isOpen || this.#output === '' || this.isClosed) return
+    this.#stream!.write(this.#output, 'latin1')
+    this.#output = ''
+  }
+
+  #receive(chunk: Buffer): void {
+    try {
+      this.#cutter.push(chunk.latin1Slice(), this.#deliver)
+    } catch (error) {
+      this.close(failureOfError(error, this.address))
+    }
+  }
+
+  readonly #deliver = (reply: Bytes): void => {
+    if (this.isClosed) return
+    if (this.#isOpen && this.takesPush?.(reply) === true) return
+    const waiter = this.#isOpen ? this.#waiters.shift() : undefined
+    if (waiter !== undefined) return waiter.onReply(reply)
+    const greeter = this.#greeters.shift()
+    if (greeter !== undefined) return greeter(reply)
+    // A server speaks unasked only to turn a connection away (maxclients, protected mode).
+    if (isError(reply)) this.close(new GreetingRefused(this.address, reply))
+  }
+}

@@ -1,0 +1,188 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import type { NodeDirectory } from '../../explorer/command-run.ts'
+import { argumentText, commandText, replySummary } from '../../explorer/command-text.ts'
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { hopReplyOf } from '../../explorer/hop-reply.ts'
+import type { Hop, HopReply, NodeAddress } from '../../explorer/hop-trace.ts'
+import type { UnnumberedTrace } from '../../explorer/trace-log.ts'
+import { typedFromKey } from '../../explorer/typed-key.ts'
+import type { CommandFacts } from '../command-facts.ts'
+import { bytesOf, decoded, isError, messageOf } from '../replies.ts'
+import type { SlotMap } from '../slot-map.ts'
+import { findingsOf } from './findings.ts'
+import { LibraryTally, noCounts } from './library-tally.ts'
+import { type Journey, OpenJourneys } from './open-journeys.ts'
+import type { HotSlot, ProxyCounts, ProxyMode, ProxyReport } from './report-data.ts'
+
+const SHORT_CONNECTION_MS = 1000
+const MOST_LIBRARIES = 32
+const HOT_SLOTS_SHOWN = 8
+/** More hops of one command are counted, but not kept. */
+const MOST_HOPS = 32
+const NEXT_REASONS: Readonly<Partial<Record<HopReply['kind'], Hop['reason']>>> = { moved: 'moved', ask: 'ask', tryagain: 'tryagain', clusterdown: 'tryagain', unreachable: 'random' }
+
+/** One connection of an application. */
+export interface Visitor {
+  library: LibraryTally
+  readonly openedAtMs: number
+}
+
+/** A command that was sent to a node. */
+export interface Attempt {
+  readonly command: CommandFacts
+  readonly visitor: Visitor
+  readonly node: NodeAddress
+  readonly asking: boolean
+  /** By `performance.now()`. */
+  readonly sentAtMs: number
+}
+
+export interface RecorderOptions {
+  readonly mode: ProxyMode
+  readonly onTrace?: ((trace: UnnumberedTrace) => void) | undefined
+  readonly directory?: NodeDirectory | undefined
+}
+
+/** Counts what passes the proxy, and joins the hops of each command into a trace. */
+export class Recorder {
+  readonly #map: Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt'>
+  readonly #options: RecorderOptions
+  readonly #libraries = new Map<string, LibraryTally>()
+  readonly #journeys = new OpenJourneys()
+  readonly #slotCounts = new Float64Array(SLOT_COUNT)
+  readonly #slotKeys = new Map<number, string>()
+  #sinceMs = Date.now()
+  #openConnections = 0
+
+  constructor(map: Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt'>, options: RecorderOptions) {
+    this.#map = map
+    this.#options = options
+  }
+
+  opened(nowMs: number): Visitor {
+    const library = this.#library('')
+    library.counts.connections++
+    this.#openConnections++
+    return { library, openedAtMs: nowMs }
+  }
+
+  closed({ library, openedAtMs }: Visitor, nowMs: number): void {
+    this.#openConnections--
+    if (nowMs - openedAtMs < SHORT_CONNECTION_MS) library.counts.shortConnections++
+  }
+
+  /** Libraries name themselves with CLIENT SETINFO, which counts also where the server is too old for it. */
+  noteName(visitor: Visitor, [, subcommand = '', attribute = '', name]: readonly Bytes[]): void {
+    if (name === undefined || !/^setinfo$/i.test(subcommand) || !/^lib-name$/i.test(attribute)) return
+    if (visitor.library.counts.connections > 0) visitor.library.counts.connections--
+    visitor.library = this.#library(argumentText(name.slice(0, 64)))
+    visitor.library.counts.connections++
+  }
+
+  /** @param outcome the node's reply, or why there is none */
+  hop(attempt: Attempt, outcome: Bytes | ConnectFailure, nowMs: number): void {
+    const { command, visitor } = attempt
+    const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
+    if (earlier === undefined) this.#countCommand(command, visitor.library)
+    const isPlain = typeof outcome === 'string' && !isError(outcome)
+    if (isPlain && command.isRead && command.hasKeys && this.#map.isReplica(attempt.node)) visitor.library.counts.replicaReads++
+    if (isPlain && this.#options.onTrace === undefined) return
+    const journey = earlier ?? { command, library: visitor.library, hops: [], startedAtMs: attempt.sentAtMs, repliedAtMs: nowMs, isLoop: false }
+    const hop = this.#hopOf(attempt, outcome, journey, nowMs)
+    this.#countHop(hop, attempt, journey)
+    journey.hops[Math.min(journey.hops.length, MOST_HOPS - 1)] = hop
+    journey.repliedAtMs = nowMs
+    if (NEXT_REASONS[hop.reply.kind] === undefined || !this.#journeys.keep(journey)) this.#end(journey)
+  }
+
+  /** Ends the commands that nobody has sent again. To be called now and then. */
+  sweep(nowMs: number): void {
+    for (const journey of this.#journeys.takeOverdue(nowMs)) this.#end(journey)
+  }
+
+  get report(): ProxyReport {
+    const tallies = [...this.#libraries.values()].filter(({ counts }) => counts.commands + counts.connections > 0)
+    const totals = noCounts()
+    for (const { counts } of tallies) for (const name of Object.keys(totals) as (keyof ProxyCounts)[]) totals[name] += counts[name]
+    const busy = [...this.#slotKeys].map(([slot, key]): HotSlot => ({ slot, key, commands: this.#slotCounts[slot]!, owner: this.#map.ownerOf(slot) })).sort((a, b) => b.commands - a.commands || a.slot - b.slot)
+    return {
+      sinceMs: this.#sinceMs,
+      openConnections: this.#openConnections,
+      totals,
+      libraries: tallies.map(({ name, counts }) => ({ name, counts: { ...counts } })),
+      hotSlots: busy.slice(0, HOT_SLOTS_SHOWN),
+      findings: findingsOf(this.#options.mode, tallies, busy),
+    }
+  }
+
+  clear(): void {
+    for (const library of this.#libraries.values()) library.clear()
+    this.#slotCounts.fill(0)
+    this.#slotKeys.clear()
+    this.#sinceMs = Date.now()
+  }
+
+  #library(name: string): LibraryTally {
+    if (!this.#libraries.has(name) && this.#libraries.size >= MOST_LIBRARIES) return this.#libraries.get('')!
+    if (!this.#libraries.has(name)) this.#libraries.set(name, new LibraryTally(name))
+    return this.#libraries.get(name)!
+  }
+
+  #countCommand({ slot, keys }: CommandFacts, library: LibraryTally): void {
+    library.counts.commands++
+    if (typeof slot !== 'number') return
+    const count = ++this.#slotCounts[slot]!
+    // At each power of two: the key that is kept is then likely to be the slot's busiest, and costs next to nothing.
+    if ((count & (count - 1)) === 0) this.#slotKeys.set(slot, typedFromKey(keys[0]!.slice(0, 200)))
+  }
+
+  #countHop({ reply, node }: Hop, { command, visitor: { library }, sentAtMs }: Attempt, journey: Journey): void {
+    const note = (count: keyof ProxyCounts, code: Parameters<LibraryTally['noteExample']>[0]): void => {
+      library.counts[count]++
+      library.noteExample(code, command.args)
+    }
+    if (reply.kind === 'crossslot') note('crossSlot', 'crossslot')
+    if (reply.kind === 'ask') note('ask', 'redirects')
+    if (reply.kind !== 'moved') return
+    note('moved', 'redirects')
+    if (!journey.isLoop && journey.hops.some((hop) => hop.node === node && hop.reply.kind === 'moved')) {
+      journey.isLoop = true
+      note('loops', 'moved-loop')
+    }
+    if (this.#map.isReplica(node)) note('replicaMoved', 'replica-moved')
+    else if (library.wasTold(reply.slot, reply.to, sentAtMs) && journey.hops.length === 0) note('staleMoved', 'stale-table')
+  }
+
+  #hopOf({ command, node, asking, sentAtMs }: Attempt, outcome: Bytes | ConnectFailure, { hops }: Journey, nowMs: number): Hop {
+    const known = this.#options.directory?.lookup(node)
+    const before = hops.at(-1)
+    const reason = before !== undefined ? NEXT_REASONS[before.reply.kind]! : typeof command.slot === 'number' ? 'slot-table' : 'connected'
+    const reply: HopReply = outcome instanceof ConnectFailure ? { kind: 'unreachable', message: outcome.detail } : hopReplyOfBytes(outcome, node)
+    return { node, nodeId: known?.nodeId ?? this.#map.nodeIdAt(node), shard: known?.shard, reason, asking, sentAtMs: Math.round(performance.timeOrigin + sentAtMs), durationMs: nowMs - sentAtMs, reply }
+  }
+
+  #end({ command, library, hops, startedAtMs, repliedAtMs, isLoop }: Journey): void {
+    const outcome = hops.at(-1)!.reply.kind
+    if (outcome !== 'reply') library.counts.errors++
+    this.#options.onTrace?.({
+      startedAtMs: hops[0]!.sentAtMs,
+      command: commandText(command.args),
+      slot: typeof command.slot === 'number' ? command.slot : undefined,
+      keys: command.keys.slice(0, 100).map((key) => typedFromKey(key.slice(0, 1000))),
+      hops,
+      outcome,
+      stopped: isLoop && outcome === 'moved' ? 'redirect-loop' : undefined,
+      durationMs: repliedAtMs - startedAtMs,
+      slotTableChange: undefined,
+    })
+  }
+}
+
+/** Large replies are not decoded for a summary. */
+function hopReplyOfBytes(reply: Bytes, { host }: NodeAddress): HopReply {
+  if (isError(reply)) return hopReplyOf({ type: 'error', message: messageOf(reply) }, host)
+  if (reply[1] !== '-' && '*~%>|'.includes(reply[0]!)) return { kind: 'reply', summary: `(${parseInt(reply.slice(1, 12))} ${reply[0] === '%' ? 'pairs' : 'items'})` }
+  if (reply[0] === '+') return { kind: 'reply', summary: replySummary({ type: 'simple', text: reply.slice(1, -2) }) }
+  return { kind: 'reply', summary: replySummary(reply[0] === '$' && reply[1] !== '-' ? { type: 'bulk', bytes: bytesOf(reply) } : decoded(reply)) }
+}

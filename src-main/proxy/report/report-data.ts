@@ -1,0 +1,64 @@
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
+
+/* What a proxy has seen. Plain data: it goes to the page as it is. */
+
+export type ProxyMode = 'recording' | 'single'
+
+export interface ProxyCounts {
+  /** A command that was sent again after a redirect counts once. */
+  readonly commands: number
+  readonly moved: number
+  readonly ask: number
+  /** MOVED for a slot whose owner the application had been told more than a second before. */
+  readonly staleMoved: number
+  /** Commands that MOVED sent back to a node that had sent them away. */
+  readonly loops: number
+  readonly crossSlot: number
+  /** Reads that a replica has answered. */
+  readonly replicaReads: number
+  /** Commands that a replica has sent on to its primary. */
+  readonly replicaMoved: number
+  /** Commands whose last reply was an error or a redirect, or that got none. */
+  readonly errors: number
+  readonly connections: number
+  /** Connections that were closed within a second. */
+  readonly shortConnections: number
+}
+
+export type FindingCode = 'redirects' | 'stale-table' | 'moved-loop' | 'crossslot' | 'replica-moved' | 'replica-reads' | 'hot-slot' | 'churn'
+
+export interface ProxyFinding {
+  readonly code: FindingCode
+  /** `note`: it may be what the user wants. */
+  readonly level: 'problem' | 'note'
+  /** The client library, as it names itself; empty if it doesn't, or if the finding is about all of them. */
+  readonly library: string
+  readonly count: number
+  /** Of the commands, or for `churn` of the connections, from 0 to 1. */
+  readonly share: number
+  /** The last command or key that showed it, fit for display. */
+  readonly example: string | undefined
+  /** What was seen and what to do, in English. */
+  readonly seen: string
+  readonly advice: string
+  /** The same advice in the library's own code; undefined if the library is unknown or has nothing for it. */
+  readonly setting: string | undefined
+}
+
+export interface HotSlot {
+  readonly slot: number
+  readonly commands: number
+  /** One of its keys, fit for display. */
+  readonly key: string
+  readonly owner: NodeAddress | undefined
+}
+
+export interface ProxyReport {
+  readonly sinceMs: number
+  readonly openConnections: number
+  readonly totals: ProxyCounts
+  readonly libraries: readonly { readonly name: string; readonly counts: ProxyCounts }[]
+  /** The busiest first. */
+  readonly hotSlots: readonly HotSlot[]
+  readonly findings: readonly ProxyFinding[]
+}

@@ -1,0 +1,36 @@
+import { formatAddress } from '../../explorer/address.ts'
+import type { ProxyFinding, ProxyReport } from './report-data.ts'
+
+/** A report for a shell. */
+export function reportLines({ totals, libraries, hotSlots, findings }: ProxyReport): string[] {
+  const rows: readonly (readonly [string, string])[] = [
+    ['Commands', `${number(totals.commands)} (${number(totals.errors)} ended in an error)`],
+    ['Redirects', `${number(totals.moved)} MOVED, ${number(totals.ask)} ASK (${percent((totals.moved + totals.ask) / Math.max(1, totals.commands))} of the commands)`],
+    ['Stale table', number(totals.staleMoved)],
+    ['MOVED loops', number(totals.loops)],
+    ['CROSSSLOT', number(totals.crossSlot)],
+    ['Replica reads', number(totals.replicaReads)],
+    ['Connections', `${number(totals.connections)} (${number(totals.shortConnections)} closed within a second)`],
+    ['Libraries', libraries.map(({ name }) => name || 'unnamed').join(', ') || 'none'],
+    ...hotSlots.slice(0, 3).map(({ slot, commands, key, owner }, at) => [at === 0 ? 'Busiest slots' : '', `${slot}: ${number(commands)}, as for ${key}${owner ? ` at ${formatAddress(owner)}` : ''}`] as const),
+  ]
+  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...(findings.length === 0 ? ['', 'Nothing stands out.'] : findings.flatMap(findingLines))]
+}
+
+function findingLines({ level, library, seen, count, share, example, advice, setting }: ProxyFinding): string[] {
+  return [
+    '',
+    `${level === 'problem' ? '[WARNING]' : '[NOTE]'} ${library === '' ? '' : `${library}: `}${seen}: ${number(count)} (${percent(share)}).`,
+    ...(example === undefined ? [] : [`    For example: ${example}`]),
+    `    ${advice}`,
+    ...(setting === undefined ? [] : [`    In ${library}: ${setting}`]),
+  ]
+}
+
+function number(count: number): string {
+  return count.toLocaleString('en-US')
+}
+
+function percent(share: number): string {
+  return `${(100 * share).toFixed(1)} %`
+}

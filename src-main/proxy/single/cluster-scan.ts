@@ -1,0 +1,42 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { crc16 } from '../../engine/key-slot.ts'
+import { formatAddress } from '../../explorer/address.ts'
+import type { CommandFacts } from '../command-facts.ts'
+import { elementsOf } from '../reply-cutter.ts'
+import { arrayReply, bulkReply, bytesOf, isError } from '../replies.ts'
+import type { Courier } from './courier.ts'
+import { type Errand, PATIENCE_MS } from './errand.ts'
+
+/* A cursor is a node's own cursor, then a mark of the list of primaries, then the node's place in that list. */
+const PLACES = 1024n
+const MARKS = 256n
+
+/**
+ * SCAN over one primary after the other. If the primaries have changed since the last call, it starts again: a cursor means nothing to
+ * another node, and SCAN may return a key twice but must not leave one out.
+ */
+export async function scanCluster(command: CommandFacts, courier: Courier): Promise<Bytes> {
+  const { map } = courier.parts
+  // A node finds the right words for a cursor that is no number.
+  if (!/^\d{1,20}$/.test(command.args[1]!)) return courier.ask(command)
+  const cursor = BigInt(command.args[1]!)
+  const startedAtMs = performance.now()
+  if (cursor === 0n) await map.refresh(0)
+  for (;;) {
+    const { primaries } = map
+    const mark = BigInt(crc16(primaries.map(formatAddress).join())) % MARKS
+    const isValid = (cursor / PLACES) % MARKS === mark && cursor % PLACES < primaries.length
+    const [place, own] = isValid ? [cursor % PLACES, cursor / PLACES / MARKS] : [0n, 0n]
+    const errand = await new Promise<Errand>((resolve) => courier.errand({ ...command, args: command.args.with(1, String(own)) }, primaries[Number(place)]).send(resolve))
+    if (errand.reply !== undefined) return isError(errand.reply) ? errand.reply : withNextCursor(errand.reply, place, mark, primaries.length)
+    if (courier.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return errand.finish(() => false)
+    await map.refresh()
+  }
+}
+
+function withNextCursor(reply: Bytes, place: bigint, mark: bigint, primaryCount: number): Bytes {
+  const [cursor, keys] = elementsOf(reply) as [Bytes, Bytes]
+  const own = BigInt(bytesOf(cursor))
+  const next = own === 0n ? place + 1n : place
+  return arrayReply([bulkReply(next >= primaryCount ? '0' : String((own * MARKS + mark) * PLACES + next)), keys])
+}

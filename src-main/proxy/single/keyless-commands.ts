@@ -1,0 +1,92 @@
+import { asciiLower, asciiUpper } from '../../engine/ascii.ts'
+import type { Bytes } from '../../engine/bytes.ts'
+import type { CommandFacts } from '../command-facts.ts'
+import { elementsOf } from '../reply-cutter.ts'
+import { arrayReply, errorReply, integerOf, integerReply, isError, withText } from '../replies.ts'
+import { scanCluster } from './cluster-scan.ts'
+import type { Courier } from './courier.ts'
+import type { KnownScripts } from './known-scripts.ts'
+
+/* What a single endpoint does with commands that have no keys and leave nothing on their connection. */
+
+type Way = (command: CommandFacts, courier: Courier, scripts: KnownScripts) => Promise<Bytes> | Bytes
+type Join = (replies: readonly Bytes[]) => Bytes
+
+const anyPrimary: Way = (command, courier) => courier.ask(command)
+/** Sent again if its reply is lost. */
+const harmless: Way = (command, courier) => courier.ask({ ...command, isRead: true })
+const noCluster: Way = () => errorReply('ERR This instance has cluster support disabled')
+
+function allPrimaries(join: Join): Way {
+  return async (command, courier) => {
+    const replies = await courier.askAll(command)
+    return typeof replies === 'string' ? replies : join(replies)
+  }
+}
+
+const first: Join = (replies) => replies[0]!
+const sum: Join = (replies) => integerReply(replies.reduce((total, reply) => total + integerOf(reply), 0))
+const union: Join = (replies) => arrayReply([...new Set(replies.flatMap(elementsOf))])
+/** Names and counts in turn. */
+const countsByName: Join = (replies) => {
+  const lists = replies.map(elementsOf)
+  return replies[0]!.slice(0, replies[0]!.indexOf('\n') + 1) + lists[0]!.map((element, at) => (at % 2 === 0 ? element : sum(lists.map((list) => list[at]!)))).join('')
+}
+
+let randomTurn = 0
+const anyKey: Join = (replies) => {
+  const keys = replies.filter((reply) => /^\$\d/.test(reply))
+  return keys[randomTurn++ % keys.length] ?? replies[0]!
+}
+
+const info: Way = async (command, courier, scripts) => withText(await harmless(command, courier, scripts), (text) => text.replace(/^((?:redis|server)_mode):cluster/m, '$1:standalone').replace(/^cluster_enabled:1/m, 'cluster_enabled:0'))
+
+function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => void): Way {
+  return async (command, courier, scripts) => {
+    const reply = await allPrimaries(first)(command, courier, scripts)
+    if (!isError(reply)) note(scripts, command.args)
+    return reply
+  }
+}
+
+const scriptExists: Way = (command, courier, scripts) => {
+  const join: Join = (replies) => {
+    const lists = replies.map(elementsOf)
+    return arrayReply(command.args.slice(2).map((sha, at) => integerReply(Number(scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1)))))
+  }
+  return allPrimaries(join)(command, courier, scripts)
+}
+
+const WAYS: ReadonlyMap<string, Way> = new Map([
+  ...['ping', 'echo', 'time', 'lolwut', 'command', 'config|get', 'acl|whoami', 'function|list', 'function|dump'].map((name) => [name, harmless] as const),
+  ['publish', anyPrimary],
+  ['info', info],
+  ['scan', scanCluster],
+  ['dbsize', allPrimaries(sum)],
+  ['keys', allPrimaries(union)],
+  ['randomkey', allPrimaries(anyKey)],
+  ...['flushall', 'flushdb', 'function|load', 'function|delete', 'function|flush'].map((name) => [name, allPrimaries(first)] as const),
+  ['script|load', thenScripts((scripts, args) => scripts.keep(args[2]!))],
+  ['script|flush', thenScripts((scripts) => scripts.clear())],
+  ['script|exists', scriptExists],
+  ['pubsub|channels', allPrimaries(union)],
+  ['pubsub|shardchannels', allPrimaries(union)],
+  ['pubsub|numsub', allPrimaries(countsByName)],
+  ['pubsub|shardnumsub', allPrimaries(countsByName)],
+  ['pubsub|numpat', allPrimaries(sum)],
+  ...['cluster', 'asking', 'readonly', 'readwrite'].map((name) => [name, noCluster] as const),
+])
+
+export function runKeyless(command: CommandFacts, courier: Courier, scripts: KnownScripts): Promise<Bytes> | Bytes {
+  const { name, args } = command
+  const way = WAYS.get(name) ?? WAYS.get(`${name}|${asciiLower(args[1] ?? '')}`) ?? (/^help$/i.test(args[1] ?? '') && args.length === 2 && CONTAINERS.has(name) ? harmless : undefined)
+  return way === undefined ? notAvailable(command) : way(command, courier, scripts)
+}
+
+const CONTAINERS: ReadonlySet<string> = new Set(['object', 'xinfo', 'xgroup', 'memory', 'script', 'function', 'pubsub', 'config', 'client', 'acl'])
+
+/** For commands about one server, where the application believes that there is only one. */
+export function notAvailable({ name, args }: CommandFacts, where = ''): Bytes {
+  const words = asciiUpper(args.slice(0, CONTAINERS.has(name) ? 2 : 1).join(' ').slice(0, 64))
+  return errorReply(`ERR ${words} is not available ${where}through a single endpoint: there are several servers behind it`)
+}

@@ -1,0 +1,180 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { ClientPort } from '../client-port.ts'
+import { GreetingRefused, NodeLink } from '../node-link.ts'
+import { elementsOf } from '../reply-cutter.ts'
+import { arrayReply, bulkReply, bytesOf, failureReply, integerReply, isError, nilReply } from '../replies.ts'
+import type { Courier } from './courier.ts'
+import { PATIENCE_MS } from './errand.ts'
+
+/** The letter before `subscribe`: channels, patterns and shard channels. */
+export type Kind = '' | 'p' | 's'
+
+const MESSAGE = /^\*[34]\r\n\$[78]\r\n[ps]?message\r\n/
+const SHARD_ENDED = '*3\r\n$12\r\nsunsubscribe\r\n'
+
+/** For each name that the application has subscribed to, the links on which the proxy has. */
+type Held = Map<Bytes, Set<NodeLink>>
+
+/**
+ * The subscriptions of one connection. They follow their nodes: when a link is lost or a slot moves, the proxy subscribes again, and the
+ * application notices nothing but the messages that were published meanwhile.
+ */
+export class Subscriptions {
+  readonly #held: Readonly<Record<Kind, Held>> = { '': new Map(), p: new Map(), s: new Map() }
+  readonly #links = new Map<NodeAddress, NodeLink>()
+  readonly #courier: Courier
+  readonly #port: ClientPort
+  /** The shard channel that the proxy is leaving just now. Nodes also end such subscriptions by themselves, in the same words. */
+  #leaving: Bytes | undefined
+  #work: Promise<unknown> = Promise.resolve()
+  #changeCount = 0
+  #unlisten: (() => void) | undefined
+
+  constructor(courier: Courier, port: ClientPort) {
+    this.#courier = courier
+    this.#port = port
+  }
+
+  get isActive(): boolean {
+    return this.#unlisten !== undefined && this.#countOf('') + this.#countOf('s') > 0
+  }
+
+  /** @returns the confirmations, or one error if a node refuses any of the names */
+  subscribe(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
+    this.#unlisten ??= this.#courier.parts.map.onRead((gone) => this.#follow(gone))
+    return this.#change(async () => {
+      const held = this.#held[kind]
+      const added: Bytes[] = []
+      let confirmations = ''
+      for (const name of names) {
+        if (!held.has(name)) added.push(name)
+        if (!held.has(name)) held.set(name, new Set())
+        const refusal = await this.#placePatiently(kind, name)
+        if (refusal !== undefined) return this.#leaveAll(kind, added).then(() => refusal)
+        confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
+      }
+      return confirmations
+    })
+  }
+
+  /** @param names none for all */
+  unsubscribe(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
+    return this.#change(async () => (await this.#leaveAll(kind, names.length > 0 ? names : [...this.#held[kind].keys()])) || this.#confirmation(`${kind}unsubscribe`, undefined, kind))
+  }
+
+  close(): void {
+    this.#unlisten?.()
+    this.#unlisten = undefined
+    for (const held of Object.values(this.#held)) held.clear()
+    for (const link of this.#links.values()) link.close()
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#work.then(work)
+    // The caller gets the failure. Later work only waits for its turn.
+    this.#work = done.catch(() => undefined)
+    return done
+  }
+
+  #change(work: () => Promise<Bytes>): Promise<Bytes> {
+    this.#changeCount++
+    // The confirmations are written some promises later.
+    return this.#inTurn(work).finally(() => setImmediate(() => this.#changeCount--))
+  }
+
+  #follow(gone: readonly NodeAddress[]): void {
+    for (const node of gone) this.#links.get(node)?.close()
+    void this.#inTurn(async () => {
+      for (const kind of ['', 'p', 's'] as const) for (const name of [...this.#held[kind].keys()]) await this.#place(kind, name)
+    })
+  }
+
+  async #placePatiently(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
+    const startedAtMs = performance.now()
+    for (;;) {
+      const failure = await this.#place(kind, name)
+      const isPassing = typeof failure === 'string' ? /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING) /.test(failure) : failure !== undefined
+      if (!isPassing || this.#courier.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return typeof failure === 'object' ? failureReply(failure) : failure
+      await this.#courier.parts.map.refresh()
+    }
+  }
+
+  /** Subscribes wherever that is still needed. @returns why it could not */
+  async #place(kind: Kind, name: Bytes): Promise<Bytes | Error | undefined> {
+    const links = this.#held[kind].get(name)
+    if (links === undefined) return undefined
+    for (const link of links) if (link.isClosed) links.delete(link)
+    for (const node of this.#nodesFor(kind, name, links)) {
+      const link = this.#linkTo(node)
+      if (links.has(link)) continue
+      const reply = await link.ask([`${kind}subscribe`, name]).catch((failure: Error) => (failure instanceof GreetingRefused ? failure.reply : failure))
+      if (typeof reply !== 'string' || isError(reply)) return reply
+      links.add(link)
+    }
+    return undefined
+  }
+
+  /** Each node tells only of its own keys, so keyspace notifications are fetched from all. Other messages reach every node. */
+  #nodesFor(kind: Kind, name: Bytes, links: ReadonlySet<NodeLink>): readonly NodeAddress[] {
+    const { map } = this.#courier.parts
+    if (kind === 's' || !name.startsWith('__key')) return links.size > 0 ? [] : [(kind === 's' ? map.ownerOf(keySlot(name)) : undefined) ?? map.home]
+    // A primary that has become a replica would tell of the same keys again.
+    for (const link of links) if (!map.primaries.includes(link.address)) link.close()
+    return map.primaries
+  }
+
+  async #leaveAll(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
+    let confirmations = ''
+    for (const name of names) {
+      const links = this.#held[kind].get(name) ?? []
+      this.#held[kind].delete(name)
+      this.#leaving = kind === 's' ? name : undefined
+      // A link that is lost has no subscriptions left.
+      for (const link of links) await link.ask([`${kind}unsubscribe`, name]).catch(() => undefined)
+      this.#leaving = undefined
+      confirmations += this.#confirmation(`${kind}unsubscribe`, name, kind)
+    }
+    return confirmations
+  }
+
+  #linkTo(node: NodeAddress): NodeLink {
+    const known = this.#links.get(node)
+    if (known !== undefined) return known
+    const { parts, greeting } = this.#courier
+    const link = new NodeLink(node, parts.path, { ...greeting, protocol: 2 })
+    link.takesPush = (reply) => this.#takePush(reply, link)
+    link.onClosed(() => {
+      this.#links.delete(node)
+      if (this.isActive) void parts.map.refresh()
+    })
+    this.#links.set(node, link)
+    return link
+  }
+
+  #takePush(reply: Bytes, link: NodeLink): boolean {
+    if (MESSAGE.test(reply)) {
+      const message = this.#courier.greeting.protocol === 3 ? `>${reply.slice(1)}` : reply
+      // A message must not overtake the confirmation of its subscription.
+      if (this.#changeCount > 0) this.#port.say(message)
+      else this.#port.push(message)
+      return true
+    }
+    const ended = reply.startsWith(SHARD_ENDED) ? bytesOf(elementsOf(reply)[1]!) : undefined
+    if (ended === undefined || ended === this.#leaving) return false
+    this.#held.s.get(ended)?.delete(link)
+    void this.#courier.parts.map.refresh()
+    return true
+  }
+
+  #confirmation(word: string, name: Bytes | undefined, kind: Kind): Bytes {
+    const { protocol } = this.#courier.greeting
+    return arrayReply([bulkReply(word), name === undefined ? nilReply(protocol) : bulkReply(name), integerReply(this.#countOf(kind))], protocol === 3 ? '>' : '*')
+  }
+
+  /** Redis counts channels and patterns together, and shard channels apart. */
+  #countOf(kind: Kind): number {
+    return kind === 's' ? this.#held.s.size : this.#held[''].size + this.#held.p.size
+  }
+}

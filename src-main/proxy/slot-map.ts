@@ -1,0 +1,182 @@
+import { SLOT_COUNT } from '../engine/key-slot.ts'
+import type { RespValue } from '../engine/resp/reply-value.ts'
+import { formatAddress } from '../explorer/address.ts'
+import { CommandTable } from '../explorer/command-table.ts'
+import { ConnectFailure, failureOfReply } from '../explorer/connect-failure.ts'
+import type { NetworkPath } from '../explorer/connect/network-path.ts'
+import type { Credentials } from '../explorer/credentials.ts'
+import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { NodeConnection } from '../explorer/node-connection.ts'
+import { SlotCache } from '../explorer/slot-cache.ts'
+
+const ASK_TIMEOUT_MS = 3000
+/** Redirects come by the thousand, and each would ask for the table. */
+const LEAST_PAUSE_MS = 100
+/** A node that is cut off closes no connection. Only the table tells that it was replaced. */
+const REFRESH_EVERY_MS = 2000
+/** A hostile server could name addresses without end. */
+const MOST_NODES = 4000
+
+export interface ClusterAccess {
+  readonly seed: NodeAddress
+  readonly path: NetworkPath
+  readonly credentials?: Credentials | undefined
+}
+
+/** Who serves which slot, and which commands there are. Read with the proxy's own login, over a connection of its own. */
+export class SlotMap {
+  commands = CommandTable.fromReply({ type: 'nil' })
+  /** In the order of their addresses, which a reshard doesn't change. */
+  primaries: readonly NodeAddress[] = []
+  /** Goes up whenever a slot gets another owner. */
+  version = 0
+  readonly #access: ClusterAccess
+  readonly #cache = new SlotCache()
+  readonly #owners = new Array<NodeAddress | undefined>(SLOT_COUNT).fill(undefined)
+  readonly #nodes = new Map<string, NodeAddress>()
+  readonly #listeners = new Set<(gone: readonly NodeAddress[]) => void>()
+  #listed: ReadonlySet<NodeAddress> = new Set()
+  #home: NodeAddress | undefined
+  #connection: NodeConnection | undefined
+  #reading: Promise<unknown> = Promise.resolve()
+  #nextReading: Promise<void> | undefined
+  #readAtMs = -Infinity
+  #timer: NodeJS.Timeout | undefined
+  #isClosed = false
+
+  private constructor(access: ClusterAccess) {
+    this.#access = access
+  }
+
+  /** @throws ConnectFailure */
+  static async read(access: ClusterAccess): Promise<SlotMap> {
+    const map = new SlotMap(access)
+    try {
+      await map.#readFrom(access.seed)
+      map.commands = CommandTable.fromReply(await map.#ask(['COMMAND']))
+    } catch (error) {
+      map.close()
+      throw error
+    }
+    map.#timer = setInterval(() => void map.refresh(), REFRESH_EVERY_MS)
+    return map
+  }
+
+  ownerOf(slot: number): NodeAddress | undefined {
+    return this.#owners[slot]
+  }
+
+  /** Where commands without keys go. It stays the same primary for as long as it is one, so that publishers and subscribers meet there. */
+  get home(): NodeAddress {
+    return this.#home ?? this.node(this.#access.seed)
+  }
+
+  /** All primaries and replicas in the table. */
+  get listed(): NodeAddress[] {
+    return [...this.#listed]
+  }
+
+  /** The nodes to try for a first connection, the likeliest first. */
+  get entrances(): NodeAddress[] {
+    return [...new Set([this.node(this.#connection?.address ?? this.#access.seed), ...this.#listed])]
+  }
+
+  /** The one object for an address, by which links and ports are looked up. @throws ConnectFailure if the cluster has named too many */
+  node({ host, port }: NodeAddress): NodeAddress {
+    const key = formatAddress({ host, port })
+    if (!this.#nodes.has(key) && this.#nodes.size >= MOST_NODES) throw new ConnectFailure('refused', { host, port }, `the cluster has named more than ${MOST_NODES} addresses`)
+    if (!this.#nodes.has(key)) this.#nodes.set(key, { host, port })
+    return this.#nodes.get(key)!
+  }
+
+  nodeWithId(nodeId: string): NodeAddress | undefined {
+    return [...this.#listed].find((node) => this.#cache.nodeIdAt(node) === nodeId)
+  }
+
+  nodeIdAt(node: NodeAddress): string | undefined {
+    return this.#cache.nodeIdAt(node)
+  }
+
+  isReplica(node: NodeAddress): boolean {
+    return this.#listed.has(node) && !this.primaries.includes(node)
+  }
+
+  /** Takes note of a MOVED. Other slots have often moved with this one, so the whole table is read soon. */
+  learn(slot: number, owner: NodeAddress): void {
+    if (this.#owners[slot] === owner) return
+    this.#owners[slot] = owner
+    this.version++
+    void this.refresh()
+  }
+
+  /** Resolves once the table was read after this call. If no node answers, the old table stays. */
+  refresh(leastPauseMs = LEAST_PAUSE_MS): Promise<void> {
+    this.#nextReading ??= this.#reading.then(async () => {
+      const pauseMs = this.#readAtMs + leastPauseMs - performance.now()
+      if (pauseMs > 0) await new Promise((resolve) => setTimeout(resolve, pauseMs))
+      this.#nextReading = undefined
+      await (this.#reading = this.#readFromAny())
+    })
+    return this.#nextReading
+  }
+
+  /** Calls `listener` after each reading, with the nodes that have failed or left. @returns a function that removes the listener */
+  onRead(listener: (gone: readonly NodeAddress[]) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    clearInterval(this.#timer)
+    this.#connection?.close()
+  }
+
+  async #readFromAny(): Promise<void> {
+    for (const node of this.entrances) {
+      if (this.#isClosed) return
+      if (this.#access.path.isForeign(node)) continue
+      const failure = await this.#readFrom(node).catch((error: unknown) => error)
+      if (failure === undefined) return
+      if (!(failure instanceof ConnectFailure)) throw failure
+      this.#connection?.close()
+      this.#connection = undefined
+    }
+  }
+
+  async #readFrom(node: NodeAddress): Promise<void> {
+    const { path, credentials } = this.#access
+    this.#readAtMs = performance.now()
+    if (this.#connection?.isOpen !== true) this.#connection = await NodeConnection.open({ address: node, path, credentials, connectTimeoutMs: ASK_TIMEOUT_MS, commandTimeoutMs: ASK_TIMEOUT_MS })
+    if (this.#isClosed) return this.#connection.close()
+    const table = await this.#ask(['CLUSTER', 'SLOTS'])
+    // A node that was taken out of the cluster knows no slots.
+    if (table.type !== 'array' || table.items.length === 0) throw new ConnectFailure('refused', node, 'it knows of no node that serves a slot')
+    this.#cache.load(table, node.host)
+    this.#take()
+  }
+
+  async #ask(args: readonly string[]): Promise<RespValue> {
+    const connection = this.#connection!
+    const reply = await connection.send(args)
+    if (reply.type === 'error') throw failureOfReply(reply.message, connection.address) ?? new ConnectFailure('refused', connection.address, reply.message)
+    return reply
+  }
+
+  #take(): void {
+    const nodes = new Map(this.#cache.nodes().map((address) => [address, this.node(address)]))
+    let hasChanged = false
+    for (let slot = 0; slot < SLOT_COUNT; slot++) {
+      const owner = nodes.get(this.#cache.ownerOf(slot)!)
+      hasChanged ||= owner !== this.#owners[slot]
+      this.#owners[slot] = owner
+    }
+    if (hasChanged) this.version++
+    const listed = new Set(nodes.values())
+    const gone = [...this.#listed].filter((node) => !listed.has(node))
+    this.#listed = listed
+    this.primaries = [...new Set(this.#owners)].filter((node) => node !== undefined).sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
+    if (this.#home === undefined || !this.primaries.includes(this.#home)) this.#home = this.primaries[0]
+    for (const listener of [...this.#listeners]) listener(gone)
+  }
+}

@@ -1,0 +1,118 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { StatefulSet } from 'kubernetes-models/apps/v1'
+import { Job } from 'kubernetes-models/batch/v1'
+import { PodDisruptionBudget } from 'kubernetes-models/policy/v1'
+import { ConfigMap, Service } from 'kubernetes-models/v1'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
+import { freePortRow } from '../../support/free-ports.ts'
+import { isMissing, run, slotscope } from '../../support/program.ts'
+import { SAVED_FORMS } from '../../support/saved-forms.ts'
+import { TribCluster } from '../trib-cluster.ts'
+
+/** The slots of each primary, with the number of its replicas. */
+function shapeOf(nodesText: string): string[] {
+  const lines = parseClusterNodes(nodesText)
+  return lines.filter(({ role }) => role === 'primary').map(({ nodeId, slotRanges }) => `${slotRanges.join(' ')}: ${lines.filter(({ primaryId }) => primaryId === nodeId).length}`).sort()
+}
+
+describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of a cluster with uneven slots', () => {
+  const parent = mkdtempSync(join(tmpdir(), 'slotscope-export-'))
+  let cluster: TribCluster
+
+  beforeAll(async () => {
+    cluster = await TribCluster.start('redis-server', { primaries: 3, replicas: 1, spare: 3, extra: ['--maxmemory-policy', 'allkeys-lru'] })
+    expect((await cluster.trib('reshard', '--from', cluster.ids[0]!, '--to', cluster.ids[2]!, '--slots', '100', '--yes', cluster.address(0))).code).toBe(0)
+  })
+  afterAll(async () => {
+    await cluster?.stop()
+    rmSync(parent, { recursive: true })
+  })
+
+  async function exported(format: string, ...args: string[]): Promise<string> {
+    const folder = join(mkdtempSync(join(parent, format)), 'my cluster')
+    const { code, stderr } = await slotscope(['export', format, '--out', folder, ...args])
+    expect(code, stderr).toBe(0)
+    return folder
+  }
+
+  it.each(['', 'pa$s "word'])('as redis.conf files is started and created by its own scripts, with the password %j', async (password) => {
+    const port = await freePortRow(6)
+    const folder = await exported('redis-conf', cluster.address(1), '--first-port', String(port))
+    const env = { REDIS_PASSWORD: password, ...(password === '' ? {} : { REDISCLI_AUTH: password }) }
+    const script = async (name: string): Promise<void> => expect(await run(join(folder, name), [], { env, timeoutMs: 100_000 })).toMatchObject({ code: 0, stderr: '' })
+    const cli = async (...args: string[]): Promise<string> => (await run('redis-cli', ['-c', '-p', String(port), ...args], { env })).stdout
+    onTestFinished(() => script('stop.sh'))
+    await script('start.sh')
+    await script('create-cluster.sh')
+    expect(await cli('--cluster', 'check', `127.0.0.1:${port}`)).toMatch(/All nodes agree[^]*All 16384 slots covered/)
+    expect(shapeOf(await cli('cluster', 'nodes'))).toEqual(shapeOf(await cluster.nodes[0]!.text('cluster', 'nodes')))
+    expect([await cli('set', 'a', 'kept'), await cli('config', 'get', 'maxmemory-policy')]).toEqual(['OK\n', 'maxmemory-policy\nallkeys-lru\n'])
+    expect([readdirSync(join(folder, 'data')).length, readdirSync(join(folder, 'log')).length]).toEqual([6, 6])
+
+    // A second run must not give a slot back to its first owner.
+    await cli('--cluster', 'reshard', `127.0.0.1:${port}`, '--cluster-from', 'all', '--cluster-to', (await cli('cluster', 'myid')).trim(), '--cluster-slots', '4', '--cluster-yes')
+    const before = shapeOf(await cli('cluster', 'nodes'))
+    await script('start.sh')
+    await script('create-cluster.sh')
+    expect([shapeOf(await cli('cluster', 'nodes')), await cli('get', 'a')]).toEqual([before, 'kept\n'])
+  })
+
+  it.skipIf(isMissing('docker-compose', 'a compose file by its schema'))('as a compose file is valid by the Compose Specification', async () => {
+    const file = join(await exported('compose', cluster.address(0)), 'compose.yaml')
+    expect(await run('docker-compose', ['-f', file, 'config', '--quiet'])).toMatchObject({ code: 0, stderr: '' })
+    writeFileSync(file, readFileSync(file, 'utf8').replace('healthcheck', 'health_check'))
+    expect((await run('docker-compose', ['-f', file, 'config', '--quiet'])).code).toBe(1)
+  })
+
+  it.skipIf(isMissing('systemd-analyze', 'unit files'))('as unit files passes systemd-analyze verify', async () => {
+    const units = join(await exported('systemd', cluster.address(0), '--name', 'shop'), 'units')
+    expect(await run('systemd-analyze', ['verify', '--man=no', ...['shop.target', 'shop-create.service', 'shop@7000.service'].map((unit) => join(units, unit))])).toEqual({ code: 0, stdout: '', stderr: '' })
+  })
+
+  it('for Kubernetes is valid by the schemas of its API', async () => {
+    const kinds = { ConfigMap, Service, StatefulSet, PodDisruptionBudget, Job }
+    const text = readFileSync(join(await exported('kubernetes', cluster.address(0)), 'redis-cluster.yaml'), 'utf8')
+    const validate = (yaml: string): string[] => parseAllDocuments(yaml, { version: '1.1' }).map((document) => {
+      const data = document.toJS() as { kind: keyof typeof kinds; apiVersion: string }
+      const model = new kinds[data.kind](data as never)
+      model.validate()
+      expect(model.apiVersion).toBe(data.apiVersion)
+      return data.kind
+    })
+    expect(validate(text)).toEqual(Object.keys(kinds))
+    expect(() => validate(text.replace('replicas: 6', 'replicas: six'))).toThrow()
+  })
+
+  it('can be made from a saved plan, and from numbers', async () => {
+    const plan = join(parent, 'plan.json')
+    await cluster.trib('create', '--yes', '--dry-run', '--plan-out', plan, ...[6, 7, 8].map((index) => cluster.address(index)))
+    const shapeAt = async (folder: string): Promise<unknown> => (JSON.parse((await slotscope(['review', '--json', folder])).stdout) as { shape: unknown }).shape
+    expect(await shapeAt(await exported('compose', '--plan', plan))).toEqual({ primaries: 3, replicas: 0 })
+    expect(await shapeAt(await exported('redis-conf', '--masters', '4', '--replicas', '2'))).toEqual({ primaries: 4, replicas: 8 })
+  })
+
+  it('replaces no file, and says what is wrong with its input', async () => {
+    const folder = await exported('compose')
+    writeFileSync(join(folder, 'redis.conf'), 'edited')
+    rmSync(join(folder, 'compose.yaml'))
+    const refusal = async (...args: string[]): Promise<string> => slotscope(['export', ...args, '--out', folder]).then(({ code, stderr }) => `${code} ${stderr}`)
+    expect(await refusal('compose')).toMatch(/^1 .*redis\.conf exists already/)
+    expect([readFileSync(join(folder, 'redis.conf'), 'utf8'), readdirSync(folder).includes('compose.yaml')]).toEqual(['edited', false])
+    expect(await refusal('systemd', '--name', '../x')).toMatch(/^1 The name may have/)
+    expect(await refusal('redis-conf', '--announce', '1.2.3.4; reboot')).toMatch(/^1 The address must be/)
+    expect(await refusal('redis-conf', cluster.address(6))).toMatch(/^1 Not each of the 16384 slots/)
+    expect(await refusal('helm')).toMatch(/^2 .*Allowed choices/)
+  })
+
+  it.each(SAVED_FORMS)('is reviewed alike when an editor has saved it as $form', async ({ save }) => {
+    const folder = await exported('compose')
+    const spoilt = (name: string): string => readFileSync(join(folder, name), 'utf8').replace(/.*:17001:17001\n/, '')
+    for (const name of readdirSync(folder)) writeFileSync(join(folder, name), save(spoilt(name)))
+    const { code, stdout } = await slotscope(['review', join(folder, 'compose.yaml')])
+    expect([code, stdout.split('\n').slice(6, -1)]).toEqual([1, ['Primaries: 3. Replicas: 3.', expect.stringMatching(/^\[ERR\] node-7001: The bus port 17001 is not published/)]])
+  })
+})
