@@ -13,6 +13,9 @@ import { termsEn } from './terms-en.ts'
 import { trialsEn } from './trials-en.ts'
 import { sentinelEventsEn } from './sentinel-events-en.ts'
 import { sandboxNodesEn } from './sandbox-nodes-en.ts'
+import { schemesEn } from './schemes-en.ts'
+import { proxyEn } from './proxy-en.ts'
+import { deployEn } from './deploy-en.ts'
 import { withoutClusterEn } from './without-cluster-en.ts'
 
 /* English, and the shape every other language has to have. */
@@ -37,6 +40,9 @@ export const en = {
   ...lessonsEn,
   ...termsEn,
   ...trialsEn,
+  ...schemesEn,
+  ...proxyEn,
+  ...deployEn,
   app: {
     offline: 'Connection to Slotscope lost. Trying again…',
     offlineHint: 'This page may be out of date. Is `slotscope web` still running?',
@@ -145,7 +151,7 @@ export const en = {
     NO_AUTH: 'Enter the user and password.',
     PORT_IN_USE: 'Choose another first port. Each node also uses its port + 10000.',
   },
-  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab' },
+  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy' },
   topology: {
     label: 'Cluster topology',
     graph: 'Graph',
@@ -345,6 +351,10 @@ export const en = {
     showTraces: 'Show traces',
     showTopology: 'Show topology',
     lookUpKey: 'Look up a key',
+    showSchemes: 'Compare ways to spread keys',
+    showProxy: 'Start a proxy for an application',
+    showExport: 'Export as Compose, redis.conf, systemd or Kubernetes',
+    showReview: 'Review a compose file or redis.conf files',
     showSlots: 'Show the slot map',
     showViews: 'Show each node’s view of the cluster',
     showHistory: 'Show the history of the cluster',

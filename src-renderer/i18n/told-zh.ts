@@ -1,6 +1,7 @@
 import { CHANGES } from './told-changes-zh.ts'
 import { JOBS } from './told-jobs-zh.ts'
 import { type Rule, translated } from './told-rules.ts'
+import { WAYS } from './told-ways-zh.ts'
 import { troubleZh } from './trouble-zh.ts'
 
 /* 简体中文：服务端以英文给出的原因。Redis 服务器自己的话（ERR …）保持原样。 */
@@ -136,7 +137,7 @@ const ACTIONS: readonly Rule[] = [
   [/^This is no list of Slotscope connections\.$/, '这不是 Slotscope 的连接列表。'],
 ]
 
-const RULES: readonly Rule[] = [...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES]
+const RULES: readonly Rule[] = [...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS]
 
 /** Translates a reason. Returns the text unchanged where there is no translation. */
 export function toldZh(text: string): string {

@@ -84,7 +84,7 @@ export const traceLabEn = {
   },
   lab: {
     label: 'Key-slot lab',
-    pages: { keys: 'Keys', line: 'Keys in commands', names: 'Key for a slot', skew: 'Skew', redirects: 'Redirects' },
+    pages: { keys: 'Keys', line: 'Keys in commands', names: 'Key for a slot', skew: 'Skew', redirects: 'Redirects', schemes: 'Partitioning' },
     needsConnection: 'This needs a cluster',
     needsConnectionHint: 'Start a sandbox or connect to a cluster first.',
     steps: 'Step by step',

@@ -85,7 +85,7 @@ export const traceLabZh: Wording<typeof traceLabEn> = {
   },
   lab: {
     label: '键槽实验室',
-    pages: { keys: '键', line: '命令中的键', names: '为槽找键', skew: '数据倾斜', redirects: '重定向' },
+    pages: { keys: '键', line: '命令中的键', names: '为槽找键', skew: '数据倾斜', redirects: '重定向', schemes: '分区方案' },
     needsConnection: '这里需要一个集群',
     needsConnectionHint: '请先启动沙箱或连接到集群。',
     steps: '逐步计算',

@@ -15,6 +15,9 @@ import { sentinelEventsZh } from './sentinel-events-zh.ts'
 import { toldZh } from './told-zh.ts'
 import { troubleZh } from './trouble-zh.ts'
 import { sandboxNodesZh } from './sandbox-nodes-zh.ts'
+import { schemesZh } from './schemes-zh.ts'
+import { proxyZh } from './proxy-zh.ts'
+import { deployZh } from './deploy-zh.ts'
 import { withoutClusterZh } from './without-cluster-zh.ts'
 
 /* 简体中文。协议中的词（MOVED、ASK、CROSSSLOT）保持原样。 */
@@ -36,6 +39,9 @@ export const zhCN: Messages = {
   ...lessonsZh,
   ...termsZh,
   ...trialsZh,
+  ...schemesZh,
+  ...proxyZh,
+  ...deployZh,
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',
     offlineHint: '当前页面的内容可能已过时。`slotscope web` 是否仍在运行？',
@@ -143,7 +149,7 @@ export const zhCN: Messages = {
     NO_AUTH: '请填写用户和密码。',
     PORT_IN_USE: '请换一个起始端口。每个节点还会占用“端口 + 10000”。',
   },
-  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室' },
+  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署' },
   topology: {
     label: '集群拓扑',
     graph: '拓扑图',
@@ -341,6 +347,10 @@ export const zhCN: Messages = {
     showTraces: '显示追踪',
     showTopology: '显示拓扑',
     lookUpKey: '查询键',
+    showSchemes: '比较分配键的方式',
+    showProxy: '为应用启动代理',
+    showExport: '导出为 Compose、redis.conf、systemd 或 Kubernetes',
+    showReview: '检查 compose 或 redis.conf 文件',
     showSlots: '显示槽分布图',
     showViews: '显示各节点视角',
     showHistory: '显示集群历史',

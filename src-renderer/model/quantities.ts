@@ -38,3 +38,8 @@ export function formatClock(unixMs: number): string {
   const two = (value: number) => String(value).padStart(2, '0')
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}.${String(time.getMilliseconds()).padStart(3, '0')}`
 }
+
+/** A share from 0 to 1 as `25%`, with a decimal where it is small: `0.4%`. */
+export function formatShare(share: number): string {
+  return `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 1 : 0)}%`
+}

@@ -11,6 +11,7 @@ import { tellEnded } from './change-ends.ts'
 import { Changes, type ChangeSettings, type WantedChange } from './changes.svelte.ts'
 import { ClientRedirects } from './client-redirects.svelte.ts'
 import { Connections } from './connections.svelte.ts'
+import { Deploy } from './deploy.svelte.ts'
 import { HealthChecks } from './health-checks.svelte.ts'
 import { Lab } from './lab.svelte.ts'
 import { Language } from './language.svelte.ts'
@@ -20,7 +21,9 @@ import { KeyLookup } from './lookup.svelte.ts'
 import { PopUpMenu } from './menu.svelte.ts'
 import { NodeSearch } from './node-search.svelte.ts'
 import { Notices } from './notices.svelte.ts'
+import { ProxyDesk } from './proxy.svelte.ts'
 import { Sandboxes } from './sandboxes.svelte.ts'
+import { Schemes } from './schemes.svelte.ts'
 import { Selection } from './selection.svelte.ts'
 import { SlotMap } from './slot-map.svelte.ts'
 import { TerminalInsights } from './terminal-insights.svelte.ts'
@@ -67,6 +70,9 @@ export class App {
   readonly lookup: KeyLookup
   readonly lab: Lab
   readonly slotMap: SlotMap
+  readonly schemes: Schemes
+  readonly proxy: ProxyDesk
+  readonly deploy: Deploy
   readonly trials = new Trials()
   info = $state.raw<AppInfo | undefined>(undefined)
   link = $state<LinkStatus>('connecting')
@@ -98,6 +104,9 @@ export class App {
     this.lookup = new KeyLookup(bridge)
     this.lab = new Lab(bridge)
     this.slotMap = new SlotMap(bridge)
+    this.schemes = new Schemes(bridge)
+    this.proxy = new ProxyDesk(bridge)
+    this.deploy = new Deploy(bridge)
     bridge.onLink((status) => {
       this.link = status
       if (status === 'open') void this.#load()

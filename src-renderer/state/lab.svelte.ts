@@ -2,7 +2,7 @@ import type { Result } from '../../src-main/contract/errors.ts'
 import type { BelievedTable, CommandTrace, MigrationPicture, MigrationStep, TableMaking } from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
 
-export type LabPage = 'keys' | 'line' | 'names' | 'skew' | 'redirects'
+export type LabPage = 'keys' | 'line' | 'names' | 'skew' | 'redirects' | 'schemes'
 type Failed = Extract<Result<unknown>, { ok: false }>
 
 /** The state of the key-slot lab. */

@@ -6,8 +6,10 @@
   import type { View } from '../state/layout.svelte.ts'
   import Inspector from './inspector/Inspector.svelte'
   import ChangeStrip from './change/ChangeStrip.svelte'
+  import DeployView from './deploy/DeployView.svelte'
   import LabView from './lab/LabView.svelte'
   import { PALETTE_KEYS } from './palette/shortcuts.ts'
+  import ProxyView from './proxy/ProxyView.svelte'
   import SlotsView from './slots/SlotsView.svelte'
   import ConnectionMarks from './rail/ConnectionMarks.svelte'
   import StartView from './start/StartView.svelte'
@@ -20,6 +22,8 @@
     { id: 'topology', label: app.messages.tabs.topology, icon: 'topology' },
     { id: 'lookup', label: app.messages.tabs.lookup, icon: 'key' },
     { id: 'slots', label: app.messages.tabs.slots, icon: 'slots' },
+    { id: 'proxy', label: app.messages.tabs.proxy, icon: 'exchange' },
+    { id: 'deploy', label: app.messages.tabs.deploy, icon: 'box' },
   ])
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
   const inspectorWithin = $derived(layout.narrow && layout.view === 'topology' && (layout.inspectorAsked || app.selection.current.kind !== 'none') && app.connections.selected !== undefined)
@@ -39,7 +43,7 @@
   <TabList label={app.messages.tabs.label} {tabs} selected={layout.view} panel="view-panel" onselect={(view) => (layout.view = view)} />
   <ConnectionMarks />
   <div class="tools">
-    <button type="button" class="palette" onclick={() => (layout.dialog = 'palette')}>
+    <button type="button" class="palette" aria-label={text.palette} onclick={() => (layout.dialog = 'palette')}>
       <Icon name="search" size={14} /><span>{text.palette}</span><kbd>{PALETTE_KEYS}</kbd>
     </button>
     <button type="button" class="icon-button" data-testid="theme-toggle" onclick={() => app.theme.next()} aria-label={themeLabel} title={themeLabel}>
@@ -65,8 +69,12 @@
   <div class="view" id="view-panel" role="tabpanel" aria-label={app.messages.tabs[layout.view]}>
     {#if layout.view === 'lookup'}
       <LabView />
+    {:else if layout.view === 'deploy'}
+      <DeployView />
     {:else if app.loaded && app.connections.selected === undefined}
       <StartView />
+    {:else if layout.view === 'proxy' && app.connections.selected !== undefined}
+      <ProxyView connection={app.connections.selected} />
     {:else if layout.view === 'slots'}
       <SlotsView />
     {:else}
@@ -88,6 +96,7 @@
     padding: 0 var(--space-2);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
+    container: top / inline-size;
   }
 
   .tools {
@@ -116,9 +125,19 @@
     color: var(--ink);
   }
 
-  /* In a narrow window the label is hidden, so that all buttons still fit. */
-  @media (width < 1100px) {
+  /* Where it is narrow the label and the tabs' icons are hidden, so that all buttons still fit. */
+  @container top (width < 1060px) {
     .palette span {
+      display: none;
+    }
+  }
+
+  @container top (width < 860px) {
+    header :global([role='tab']) {
+      padding: 0 10px;
+    }
+
+    header :global([role='tab'] svg) {
       display: none;
     }
   }

@@ -2,7 +2,7 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { command }: { command: string } = $props()
+  const { command, caption }: { command: string; caption?: string } = $props()
   const app = getApp()
   /** `slotscope` is not in PATH, but npx finds it in the project's folder. */
   const line = $derived(`npx ${command}`)
@@ -11,7 +11,7 @@
 </script>
 
 <figure>
-  <figcaption class="eyebrow">{app.messages.inspector.command}</figcaption>
+  <figcaption class="eyebrow">{caption ?? app.messages.inspector.command}</figcaption>
   <div><code>{#each words as word, index (index)}<span>{word}</span>{/each}</code><CopyButton text={() => line} label={app.messages.app.copy} /></div>
 </figure>
 

@@ -1,7 +1,15 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
 
-  const { heading, lead, ask, children }: { heading: string; lead: string; ask: Snippet; children: Snippet } = $props()
+  interface Props {
+    heading: string
+    lead: string
+    /** Screen readers read the result out when it changes. That is too much for one that is long or changes all the time. */
+    isAnnounced?: boolean
+    ask: Snippet
+    children: Snippet
+  }
+  const { heading, lead, isAnnounced = true, ask, children }: Props = $props()
 </script>
 
 <!-- The input is on the left and the result on the right; in a narrow window the result is below. -->
@@ -12,7 +20,7 @@
       <p>{lead}</p>
       {@render ask()}
     </section>
-    <section class="answers" aria-live="polite">{@render children()}</section>
+    <section class="answers" aria-live={isAnnounced ? 'polite' : undefined}>{@render children()}</section>
   </div>
 </div>
 
@@ -62,6 +70,7 @@
 
   .answers {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
     align-content: start;
     min-width: 0;

@@ -1,8 +1,10 @@
 <script lang="ts">
   import EmptyState from '../../components/EmptyState.svelte'
   import Icon from '../../components/Icon.svelte'
+  import PageSwitch from '../../components/PageSwitch.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import type { LabPage } from '../../state/lab.svelte.ts'
+  import SchemesView from '../schemes/SchemesView.svelte'
   import CommandLines from './CommandLines.svelte'
   import LookupView from './LookupView.svelte'
   import NamesForSlot from './NamesForSlot.svelte'
@@ -14,57 +16,37 @@
   const connection = $derived(app.connections.selected)
   /** The connection, if it is not to a cluster. Such a server has no slots, so the lab can only show what they would be. */
   const plain = $derived(connection !== undefined && connection.kind !== 'cluster' && connection.status !== 'connecting' ? connection : undefined)
-  const PAGES: readonly LabPage[] = ['keys', 'line', 'names', 'skew', 'redirects']
+  const PAGES: readonly LabPage[] = ['keys', 'line', 'names', 'skew', 'redirects', 'schemes']
 </script>
 
 {#snippet start()}
   <button type="button" class="button" disabled={app.sandboxes.starting} onclick={() => void app.startSandbox()}><Icon name="play" size={14} />{app.messages.rail.start}</button>
 {/snippet}
 
-<div class="lab">
-  <nav aria-label={text.label}>
-    <div class="segmented">
-      {#each PAGES as page (page)}
-        <button type="button" data-testid="lab-page-{page}" aria-pressed={app.lab.page === page} onclick={() => (app.lab.page = page)}>{text.pages[page]}</button>
-      {/each}
-    </div>
-  </nav>
-  {#if plain !== undefined && app.lab.page !== 'redirects'}<p class="plain" data-testid="lab-plain"><Icon name="question" size={14} />{app.messages.withoutCluster.lab(plain.name)}</p>{/if}
-  <div class="page">
-    {#if app.lab.page === 'keys'}
-      <LookupView />
-    {:else if app.lab.page === 'names'}
-      <NamesForSlot />
-    {:else if app.lab.page === 'skew'}
-      <TagSkewView />
-    {:else if connection === undefined}
-      <EmptyState icon="plug" title={text.needsConnection} hint={text.needsConnectionHint}>{@render start()}</EmptyState>
-    {:else if app.lab.page === 'line'}
-      <CommandLines {connection} />
-    {:else if plain !== undefined}
-      <EmptyState icon="trace" title={app.messages.withoutCluster.redirectsTitle} hint={app.messages.withoutCluster.redirects}>{@render start()}</EmptyState>
-    {:else}
-      <RedirectLab {connection} />
-    {/if}
-  </div>
-</div>
+<PageSwitch label={text.label} pages={PAGES} names={text.pages} selected={app.lab.page} testId="lab-page" onselect={(page) => (app.lab.page = page)}>
+  {#snippet note()}
+    {#if plain !== undefined && app.lab.page !== 'redirects' && app.lab.page !== 'schemes'}<p class="plain" data-testid="lab-plain"><Icon name="question" size={14} />{app.messages.withoutCluster.lab(plain.name)}</p>{/if}
+  {/snippet}
+  {#if app.lab.page === 'keys'}
+    <LookupView />
+  {:else if app.lab.page === 'names'}
+    <NamesForSlot />
+  {:else if app.lab.page === 'skew'}
+    <TagSkewView />
+  {:else if app.lab.page === 'schemes'}
+    <SchemesView />
+  {:else if connection === undefined}
+    <EmptyState icon="plug" title={text.needsConnection} hint={text.needsConnectionHint}>{@render start()}</EmptyState>
+  {:else if app.lab.page === 'line'}
+    <CommandLines {connection} />
+  {:else if plain !== undefined}
+    <EmptyState icon="trace" title={app.messages.withoutCluster.redirectsTitle} hint={app.messages.withoutCluster.redirects}>{@render start()}</EmptyState>
+  {:else}
+    <RedirectLab {connection} />
+  {/if}
+</PageSwitch>
 
 <style>
-  .lab {
-    display: flex;
-    flex-direction: column;
-    height: 100%;
-  }
-
-  nav {
-    display: flex;
-    flex: none;
-    justify-content: center;
-    padding: var(--space-2) var(--space-4);
-    border-bottom: 1px solid var(--line);
-    overflow-x: auto;
-  }
-
   .plain {
     display: flex;
     flex: none;
@@ -75,10 +57,5 @@
     background: var(--redirect-soft);
     color: var(--redirect);
     text-wrap: pretty;
-  }
-
-  .page {
-    flex: 1;
-    min-height: 0;
   }
 </style>

@@ -37,6 +37,23 @@ function actionCommands(app: App): PaletteCommand[] {
   }))
 }
 
+function wayCommands({ messages: { palette: text }, layout, lab, deploy }: App): PaletteCommand[] {
+  const showSchemes = (): void => {
+    layout.view = 'lookup'
+    lab.page = 'schemes'
+  }
+  const showDeploy = (page: typeof deploy.page) => (): void => {
+    layout.view = 'deploy'
+    deploy.page = page
+  }
+  return [
+    { name: text.showSchemes, icon: 'slots', run: showSchemes },
+    { name: text.showProxy, icon: 'exchange', keys: keyName('4'), run: () => (layout.view = 'proxy') },
+    { name: text.showExport, icon: 'box', keys: keyName('5'), run: showDeploy('export') },
+    { name: text.showReview, icon: 'box', run: showDeploy('review') },
+  ]
+}
+
 function placeCommands(app: App): PaletteCommand[] {
   const text = app.messages.palette
   const { layout, terminals } = app
@@ -46,6 +63,7 @@ function placeCommands(app: App): PaletteCommand[] {
     { name: text.showSlots, icon: 'slots', keys: keyName('3'), run: () => (layout.view = 'slots') },
     ...(connection === undefined ? [] : (['views', 'history'] as const).map((mode) => ({ name: mode === 'views' ? text.showViews : text.showHistory, icon: 'topology' as const, run: () => showMode(app, mode) }))),
     ...(connection === undefined || connection.kind === 'cluster' ? [] : [{ name: app.messages.trials.offer, icon: 'play' as const, run: () => showTrials(app) }]),
+    ...wayCommands(app),
     { name: text.lookUpKey, icon: 'key', keys: keyName('2'), run: () => (layout.view = 'lookup') },
     {
       name: text.focusTerminal,

@@ -1,0 +1,50 @@
+<script lang="ts" generics="T extends string">
+  import type { Snippet } from 'svelte'
+
+  interface Props {
+    label: string
+    pages: readonly T[]
+    names: Readonly<Record<T, string>>
+    selected: T
+    testId: string
+    onselect: (page: T) => void
+    /** A line between the buttons and the page. */
+    note?: Snippet
+    children: Snippet
+  }
+  const { label, pages, names, selected, testId, onselect, note, children }: Props = $props()
+</script>
+
+<div class="pages">
+  <nav aria-label={label}>
+    <div class="segmented">
+      {#each pages as page (page)}
+        <button type="button" data-testid="{testId}-{page}" aria-pressed={selected === page} onclick={() => onselect(page)}>{names[page]}</button>
+      {/each}
+    </div>
+  </nav>
+  {@render note?.()}
+  <div class="page">{@render children()}</div>
+</div>
+
+<style>
+  .pages {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+  }
+
+  nav {
+    display: flex;
+    flex: none;
+    justify-content: center;
+    padding: var(--space-2) var(--space-4);
+    border-bottom: 1px solid var(--line);
+    overflow-x: auto;
+  }
+
+  .page {
+    flex: 1;
+    min-height: 0;
+  }
+</style>

@@ -1,0 +1,46 @@
+import type { CallArgument } from '../../src-main/contract/contract.ts'
+import type { DeployAnswers } from '../../src-main/contract/deploy.ts'
+import type { Result } from '../../src-main/contract/errors.ts'
+import type { DeployFile, DeployFormat, Review } from '../../src-main/contract/model.ts'
+import type { Bridge } from '../bridge.ts'
+
+type Choices = CallArgument<'deploy.preview'>
+
+/** The state of the export, and of the review of files. */
+export class Deploy {
+  page = $state<'export' | 'review'>('export')
+  form = $state({ format: 'compose' as DeployFormat, isPlanned: false, primaries: 3, replicas: 1, name: 'redis-cluster', firstPort: 7000, host: '', folder: '' })
+  preview = $state.raw<Result<readonly DeployFile[]> | undefined>(undefined)
+  shownPath = $state('')
+  saved = $state.raw<Result<DeployAnswers['deploy.save']> | undefined>(undefined)
+  review = $state.raw<{ readonly name: string; readonly result: Result<Review> } | undefined>(undefined)
+  readonly #bridge: Bridge
+  #previewed: Choices | undefined
+
+  constructor(bridge: Bridge) {
+    this.#bridge = bridge
+  }
+
+  /** @param connectionId of the cluster that is shown, if one is */
+  choices(connectionId: string | undefined): Choices {
+    const { format, isPlanned, primaries, replicas, name, firstPort, host } = this.form
+    const source = connectionId === undefined || isPlanned ? { primaries, replicas } : { connectionId }
+    return { format, source, name: name.trim(), firstPort, ...(host.trim() === '' || format === 'kubernetes' ? {} : { host: host.trim() }) }
+  }
+
+  async showPreview(choices: Choices): Promise<void> {
+    this.#previewed = choices
+    const preview = await this.#bridge.call('deploy.preview', choices)
+    if (this.#previewed !== choices) return
+    this.preview = preview
+    this.saved = undefined
+  }
+
+  async save(choices: Choices, folder: string): Promise<void> {
+    this.saved = await this.#bridge.call('deploy.save', { ...choices, folder })
+  }
+
+  async showReview(name: string, files: readonly DeployFile[]): Promise<void> {
+    this.review = { name, result: await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })) }) }
+  }
+}
