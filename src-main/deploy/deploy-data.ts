@@ -10,7 +10,7 @@ export interface DeployFile {
 }
 
 export type ReviewCode =
-  | 'no-nodes' | 'unreadable' | 'missing-file' | 'unset-variable' | 'cluster-off' | 'same-port' | 'same-address' | 'same-nodes-file' | 'bus-port-too-high'
+  | 'no-nodes' | 'unreadable' | 'odd-blank' | 'missing-file' | 'unset-variable' | 'cluster-off' | 'same-port' | 'same-address' | 'same-nodes-file' | 'bus-port-too-high'
   | 'bus-not-published' | 'port-not-published' | 'announced-port' | 'inside-address' | 'announces-loopback' | 'binds-loopback' | 'no-common-network'
   | 'no-masterauth' | 'open-to-all' | 'few-primaries' | 'unknown-member' | 'not-created'
 
@@ -31,7 +31,7 @@ export interface ReviewedNode {
   readonly name: string
   readonly port: number
   readonly busPort: number
-  /** The address that it gives to clients and other nodes; its host is empty where only the running node will know it. */
+  /** The address that it gives to clients and other nodes; its host is `?` where only the running node will know it. */
   readonly announced: string
   /** Ports of the host that lead to it; undefined if it runs on the host itself. */
   readonly published: readonly number[] | undefined

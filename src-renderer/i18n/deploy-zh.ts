@@ -7,6 +7,7 @@ import type { Wording } from './en.ts'
 const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'no-nodes': () => '这些文件中没有找到 Redis 或 Valkey 服务器。',
   'unreadable': (why) => `无法读取：${why}。`,
+  'odd-blank': (line) => `第 ${line} 行有不换行空格或全角空格，从网页复制的文本常有这种情况。只有普通空格才能分隔单词。`,
   'missing-file': (path) => `${path} 不在这些文件中，因此不知道其中的设置。请打开整个文件夹。`,
   'unset-variable': (name) => `变量 ${name} 在这些文件中没有值。请在启动前设置，例如写在 .env 中。`,
   'cluster-off': () => '没有开启集群模式。请设置 cluster-enabled yes。',

@@ -39,6 +39,7 @@ describe('an export with one mistake', () => {
     ['data/7001', 'data/7000', ['same-nodes-file conf/redis-7000.conf,conf/redis-7001.conf conf/data/7000/nodes.conf']],
     ['cluster-enabled yes', '# cluster-enabled yes', ['cluster-off conf/redis-7001.conf']],
     ['bind 127.0.0.1', 'protected-mode no', ['open-to-all conf/redis-7001.conf']],
+    ['daemonize yes', 'daemonize\u00a0yes', ['odd-blank conf/redis-7001.conf 4']],
     ['daemonize yes', 'logfile "x', ['unreadable conf/redis-7001.conf line 4: unbalanced quotes']],
   ])('in a redis.conf: %s becomes %s', (from, to, findings) => expect(found(edited(exported('redis-conf'), 'conf/redis-7001.conf', from, to))).toEqual(findings))
 })

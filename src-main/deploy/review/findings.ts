@@ -5,6 +5,7 @@ type Wording = readonly [level: ReviewFinding['level'], words: (detail: string) 
 const WORDINGS: Readonly<Record<ReviewCode, Wording>> = {
   'no-nodes': ['problem', () => 'No Redis or Valkey server was found in these files.'],
   'unreadable': ['problem', (why) => `This cannot be read: ${why}.`],
+  'odd-blank': ['problem', (line) => `Line ${line} has a no-break or full-width space, as text from web pages often does. Only a plain space separates words.`],
   'missing-file': ['warning', (path) => `${path} is not among the files, so its settings are unknown. Open the whole folder.`],
   'unset-variable': ['warning', (name) => `The variable ${name} has no value in these files. Set it before you start, for example in .env.`],
   'cluster-off': ['problem', () => 'Cluster mode is off. Set cluster-enabled yes.'],

@@ -11,12 +11,18 @@ import { type Directives, nearestFile, type NodeSetup, portsOf, readDirectives, 
 export function reviewFiles(files: readonly DeployFile[]): Review {
   const findings = new Findings()
   const composeFile = composeFileIn(files)
+  for (const file of files) if (file === composeFile || !/\.(ya?ml|sh)$/i.test(file.path)) findOddBlank(file, findings)
   const compose = composeFile && readCompose(composeFile, files, findings)
   const nodes = composeFile === undefined ? confNodes(files, findings) : (compose?.nodes ?? [])
   if (nodes.length === 0 && (composeFile === undefined || compose !== undefined)) findings.add('no-nodes', [])
   checkNodes(nodes, findings)
   const shape = nodes.length === 0 ? undefined : shapeOf([...(compose?.commands ?? []), ...files.filter(({ path }) => /\.sh$/i.test(path)).map(({ text }) => text)], nodes, findings)
   return { kind: composeFile === undefined ? 'redis-conf' : 'compose', nodes: nodes.map(shown), shape, findings: findings.all }
+}
+
+function findOddBlank({ path, text }: DeployFile, findings: Findings): void {
+  const at = text.split(/\r\n|\r|\n/).findIndex((line) => /^[^#]*[\u00a0\u3000]/.test(line))
+  if (at !== -1) findings.add('odd-blank', [path], String(at + 1))
 }
 
 /** The one with the usual name, else any that has services, else a YAML file that is all there is. */
@@ -86,5 +92,5 @@ function isAt(node: NodeSetup, member: string): boolean {
 function shown(node: NodeSetup): ReviewedNode {
   const { port, busPort, announcedPort } = portsOf(node)
   const { container } = node
-  return { name: printable(node.name), port, busPort, announced: `${printable(announcedHost(node))}:${announcedPort}`, published: container?.published.map(({ hostPort }) => hostPort).slice(0, 16), networks: [...(container?.networks.keys() ?? [])].map(printable) }
+  return { name: printable(node.name), port, busPort, announced: `${printable(announcedHost(node)) || '?'}:${announcedPort}`, published: container?.published.map(({ hostPort }) => hostPort).slice(0, 16), networks: [...(container?.networks.keys() ?? [])].map(printable) }
 }

@@ -27,7 +27,7 @@
     <thead><tr><th>{text.columns.node}</th><th>{text.columns.ports}</th><th>{text.columns.announced}</th>{#if hasContainers}<th>{text.columns.published}</th>{/if}</tr></thead>
     <tbody>
       {#each nodes as node, at (at)}
-        <tr><th scope="row">{node.name}</th><td>{node.port}, {node.busPort}</td><td>{node.announced.replace(/^:/, '?:')}</td>{#if hasContainers}<td>{node.published?.join(', ') || '–'}</td>{/if}</tr>
+        <tr><th scope="row">{node.name}</th><td>{node.port}, {node.busPort}</td><td>{node.announced}</td>{#if hasContainers}<td>{node.published?.join(', ') || '–'}</td>{/if}</tr>
       {/each}
     </tbody>
   </table>
