@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { formatAddress } from '../explorer/address.ts'
+import { argumentText } from '../explorer/command-text.ts'
 import { readTlsSettings } from '../explorer/connect/tls-files.ts'
 import { storyOf } from '../explorer/hop-story.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
@@ -98,7 +99,7 @@ function tracePrinter({ trace, traceAll, json }: Options, io: CliIo): ((trace: U
 
 function readyText({ port, nodePorts }: ClusterProxy, { single, bind }: Options): string {
   const what = single === true ? 'Point a client that knows no clusters at it' : 'Point a cluster client at it'
-  return [`Proxy ready at ${bind}:${port}. ${what}; Ctrl-C ends it and prints the report.`, ...nodePorts.map(({ node, port: own }) => `  ${bind}:${own} -> ${formatAddress(node)}`), ''].join('\n')
+  return [`Proxy ready at ${bind}:${port}. ${what}; Ctrl-C ends it and prints the report.`, ...nodePorts.map(({ node, port: own }) => `  ${bind}:${own} -> ${argumentText(formatAddress(node))}`), ''].join('\n')
 }
 
 function refuse({ message }: ProxyRefusal, io: CliIo): number {

@@ -11,6 +11,8 @@ import { errorReply } from './replies.ts'
 const MOST_OPEN_REQUESTS = 2048
 /** A client that leaves more unread is dropped. Ceasing to read from it would block those that write a whole pipeline before they read. */
 const MOST_UNREAD_BYTES = 1024 ** 3
+/** With its headers, a request must fit into one string. */
+const MOST_REQUEST_BYTES = 500_000_000
 const MOST_GATHERED_BYTES = 64 * 1024
 /** What a client may send ahead before it is no longer read. Until then, the proxy notices when it goes away. */
 const MOST_AHEAD_BYTES = 1024 ** 2
@@ -180,7 +182,9 @@ export class ClientPort {
 
   #nextRequest(): Bytes[] | undefined {
     try {
-      return this.#decoder.next()
+      const args = this.#decoder.next()
+      if (args !== undefined && args.reduce((sum, { length }) => sum + length, 0) > MOST_REQUEST_BYTES) throw new ProtocolError('the proxy takes no command of more than 500 MB')
+      return args
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
       this.say(errorReply(`ERR Protocol error: ${error.message}`))

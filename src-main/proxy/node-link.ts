@@ -49,6 +49,8 @@ export class NodeLink {
   readonly #waiters = new Fifo<Waiter>()
   readonly #greeters: ((reply: Bytes) => void)[] = []
   readonly #closeListeners = new Set<(failure: ConnectFailure) => void>()
+  /** What was sent before the link was open, in parts: all of it may be more than one string holds. */
+  readonly #early: Bytes[] = []
   #stream: NodeStream | undefined
   #isOpen = false
   #output: Bytes = ''
@@ -123,7 +125,7 @@ export class NodeLink {
       if (!(error instanceof ConnectFailure) || (error.reason !== 'no-auth' && error.reason !== 'no-permission')) throw error
     })
     this.#isOpen = true
-    this.#flush()
+    for (const part of this.#early.splice(0)) stream.write(part, 'latin1')
   }
 
   #listenTo(stream: NodeStream): void {
@@ -147,8 +149,9 @@ export class NodeLink {
   }
 
   readonly #flush = (): void => {
-    if (!this.#isOpen || this.#output === '' || this.isClosed) return
-    this.#stream!.write(this.#output, 'latin1')
+    if (this.#output === '' || this.isClosed) return
+    if (this.#isOpen) this.#stream!.write(this.#output, 'latin1')
+    else this.#early.push(this.#output)
     this.#output = ''
   }
 

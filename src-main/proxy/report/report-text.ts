@@ -1,4 +1,5 @@
 import { formatAddress } from '../../explorer/address.ts'
+import { argumentText } from '../../explorer/command-text.ts'
 import type { ProxyFinding, ProxyReport } from './report-data.ts'
 
 /** A report for a shell. */
@@ -12,7 +13,7 @@ export function reportLines({ totals, libraries, hotSlots, findings }: ProxyRepo
     ['Replica reads', number(totals.replicaReads)],
     ['Connections', `${number(totals.connections)} (${number(totals.shortConnections)} closed within a second)`],
     ['Libraries', libraries.map(({ name }) => name || 'unnamed').join(', ') || 'none'],
-    ...hotSlots.slice(0, 3).map(({ slot, commands, key, owner }, at) => [at === 0 ? 'Busiest slots' : '', `${slot}: ${number(commands)}, as for ${key}${owner ? ` at ${formatAddress(owner)}` : ''}`] as const),
+    ...hotSlots.slice(0, 3).map(({ slot, commands, key, owner }, at) => [at === 0 ? 'Busiest slots' : '', `${slot}: ${number(commands)}, with keys such as ${key}${owner ? ` at ${argumentText(formatAddress(owner))}` : ''}`] as const),
   ]
   return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...(findings.length === 0 ? ['', 'Nothing stands out.'] : findings.flatMap(findingLines))]
 }
