@@ -28,6 +28,10 @@
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
   const inspectorWithin = $derived(layout.narrow && layout.view === 'topology' && (layout.inspectorAsked || app.selection.current.kind !== 'none') && app.connections.selected !== undefined)
   const inspectorShown = $derived(layout.narrow ? inspectorWithin : layout.inspectorShown)
+  const isMarked = $derived.by(() => {
+    const { environment = 'none', via } = app.connections.selected ?? {}
+    return environment !== 'none' || via?.tls === true || via?.tunnel !== undefined || Boolean(via?.mappedCount)
+  })
   const themeIcon = $derived(({ system: 'display', light: 'sun', dark: 'moon' } as const)[app.theme.choice])
 
   function toggleInspector() {
@@ -39,7 +43,7 @@
   const themeLabel = $derived(text.theme(text.themes[app.theme.choice]))
 </script>
 
-<header>
+<header class:marked={isMarked}>
   <TabList label={app.messages.tabs.label} {tabs} selected={layout.view} panel="view-panel" onselect={(view) => (layout.view = view)} />
   <ConnectionMarks />
   <div class="tools">
@@ -127,7 +131,8 @@
 
   /* Where it is narrow the label and the tabs' icons are hidden, so that all buttons still fit. */
   @container top (width < 1060px) {
-    .palette span {
+    .palette span,
+    header.marked :global([role='tab'] svg) {
       display: none;
     }
   }
@@ -137,7 +142,8 @@
       padding: 0 10px;
     }
 
-    header :global([role='tab'] svg) {
+    header :global([role='tab'] svg),
+    .marked .palette kbd {
       display: none;
     }
   }

@@ -9,7 +9,7 @@ import { freePortRow } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { SAVED_FORMS } from '../support/saved-forms.ts'
 import { seriousFindings } from './accessible.ts'
-import { startSandbox, Workbench } from './workbench.ts'
+import { connectTo, startSandbox, Workbench } from './workbench.ts'
 
 /** Each language, theme and size once. SLOTSCOPE_STORIES=all takes all eight combinations. */
 const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
@@ -23,11 +23,12 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
   const isEnglish = look.locale === 'en-US'
   let workbench: Workbench
   let page: Page
+  let ports: number[]
 
   beforeAll(async () => {
     workbench = await Workbench.open()
     page = (await workbench.visit(look)).page
-    await startSandbox(page)
+    ports = await startSandbox(page)
   }, 120_000)
   afterAll(async () => {
     await workbench?.close()
@@ -132,5 +133,12 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
     await page.getByTestId('review-example').click()
     await expect.poll(findings, WAIT).toEqual(['bus-not-published', 'inside-address', 'open-to-all', 'not-created'])
     await lookAt('review-example')
+  })
+
+  it('five tabs leave room for the mark of production', { timeout: 60_000 }, async () => {
+    await connectTo(page, ports[1]!, 'shop')
+    const [badge, tab] = [await page.getByTestId('environment-badge').boundingBox(), await page.getByTestId('tab-deploy').boundingBox()]
+    await screenshot(page, `ways-production-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
+    expect(badge!.x).toBeGreaterThan(tab!.x + tab!.width)
   })
 })

@@ -18,9 +18,9 @@ export function nodeFolder(major: number): string | undefined {
   return bin
 }
 
-/** The environment of a user who has this Node: nothing of ours is on PATH, nor what `npm run` adds. */
+/** The environment of a user who has this Node: nothing of ours is on PATH, nor what `npm run` adds. The authorities that the machine trusts stay. */
 export function environmentWith(node: string): Record<string, string> {
-  const kept = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE|INIT_CWD|VITEST|DISPLAY$|WAYLAND_DISPLAY$)/.test(name)) as [string, string][]
+  const kept = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE(?!_EXTRA_CA_CERTS$)|INIT_CWD|VITEST|DISPLAY$|WAYLAND_DISPLAY$)/.test(name)) as [string, string][]
   const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'))
   // npm looks for the machine's settings beside the Node that runs it.
   const settings = execFileSync('npm', ['config', 'get', 'globalconfig'], { encoding: 'utf8' }).trimEnd()

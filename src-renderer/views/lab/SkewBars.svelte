@@ -16,7 +16,7 @@
 <section>
   <h3 class="eyebrow">{heading}</h3>
   <ul>
-    {#each bars as bar (bar.label)}
+    {#each bars as bar, at (at)}
       <li>
         <code class="truncate" title={bar.label}>{bar.label}</code>
         <svg width="100%" height="14" aria-hidden="true" style:--bar={bar.color ?? 'var(--accent)'}>

@@ -21,7 +21,7 @@
     {#if connection.environment !== 'none'}<span class="environment" data-testid="environment-badge"><i></i>{app.messages.rail.environments[connection.environment]}</span>{/if}
     {#if connection.via.tls}<span class="via">{text.tls}</span>{/if}
     {#if connection.via.tunnel !== undefined}<span class="via rare truncate" title={text.via(connection.via.tunnel)}>{text.via(connection.via.tunnel)}</span>{/if}
-    {#if connection.via.mappedCount > 0}<span class="via rare">{text.mapped(connection.via.mappedCount)}</span>{/if}
+    {#if connection.via.mappedCount > 0}<span class="via rare truncate">{text.mapped(connection.via.mappedCount)}</span>{/if}
     <button
       type="button"
       class="icon-button"
@@ -70,6 +70,7 @@
 
   .environment {
     display: inline-flex;
+    flex: none;
     align-items: center;
     gap: 6px;
     font-weight: 600;
@@ -83,7 +84,6 @@
   }
 
   .via {
-    min-width: 0;
     color: var(--ink-soft);
   }
 

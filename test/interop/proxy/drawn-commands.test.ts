@@ -34,7 +34,7 @@ const SEED = Number(process.env.SLOTSCOPE_SEED ?? 2001)
 const SEQUENCE_LENGTH = 60
 /** Two in one slot, one in another slot of the same node, and one on each other node. */
 const KEYS = ['{k}1', '{k}2', '{k}1', '{k}2', 'c', 'a', 'b']
-const REFUSED = /^-(CROSSSLOT|ERR .* through a single endpoint|ERR .*(not allowed|denied) in [Cc]luster mode|ERR This instance has cluster support)/
+const REFUSED = /^-(CROSSSLOT|ERR .* through a single endpoint|ERR .*(not allowed|denied) in [Cc]luster mode)/
 
 const joined = [
   'MSET (<key> <value>)...', 'MGET <key>...', 'DEL <key>...', 'EXISTS <key>...', 'UNLINK <key>...', 'TOUCH <key>...', 'SET <key> <value>', 'LPUSH <key> <value>', 'DBSIZE', 'KEYS <pattern>', 'FLUSHALL [SYNC]', 'FLUSHDB',
@@ -84,7 +84,7 @@ async function compare(drawn: readonly Command[], ours: Wire, real: Wire, tally:
   const replies = (await ours.exchange([...CLEAN, ...drawn])).slice(CLEAN.length)
   const isRefused = replies.map((reply) => REFUSED.test(reply))
   // In place of a refused command comes one that does the same to a transaction.
-  const sent = drawn.map((command, at) => (!isRefused[at] || command[0] === 'CLUSTER' ? command : command[0] === 'EXEC' ? ['DISCARD'] : command[0] === 'WATCH' ? ['WATCH', 'unused'] : ['REFUSED']))
+  const sent = drawn.map((command, at) => (!isRefused[at] ? command : command[0] === 'EXEC' ? ['DISCARD'] : command[0] === 'WATCH' ? ['WATCH', 'unused'] : ['REFUSED']))
   const expected = (await real.exchange([...CLEAN, ...sent])).slice(CLEAN.length)
   const told = (all: readonly string[]): string[] => comparableAll(sent.map(([name]) => name!), all).map((reply, at) => `${drawn[at]!.join(' ')} -> ${isRefused[at] ? 'refused' : reply}`)
   expect(told(replies)).toEqual(told(expected))
