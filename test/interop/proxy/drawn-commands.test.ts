@@ -43,6 +43,8 @@ const joined = [
 /** A script that reads keys which it has not named sees those of one node only. */
 const declaredScripts = scripts.filter((template) => !template.includes('"keys"'))
 const GROUPS = { joined, strings, keys, lists, sets, hashes, sortedSets, streams, groups, bitmaps, bitfields, hyperLogLogs, geo, sorting, declaredScripts, blocking }
+/** The two servers run a sequence at different times, so replies that depend on the clock would differ. */
+const withoutClock = (templates: readonly string[]): string[] => templates.filter((template) => !template.startsWith('EXPIRETIME')).map((template) => (/^P?EXPIRE /.test(template) ? template.replace('|GT|LT', '') : template))
 const CLEAN: readonly Command[] = [['DISCARD'], ['UNWATCH'], ['DEL', ...KEYS], ['CLIENT', 'SETNAME', '']]
 
 describe.skipIf(isMissing('redis-server', 'drawn commands through a single endpoint'))('drawn commands through a single endpoint', () => {
@@ -68,7 +70,7 @@ describe.skipIf(isMissing('redis-server', 'drawn commands through a single endpo
     for (const protocol of [2, 3] as const) {
       const [ours, real] = await Promise.all([Wire.open(proxy.port, protocol), Wire.open(alone.port, protocol)])
       for (const [at, templates] of Object.values(GROUPS).entries()) {
-        const command = fc.oneof(...templates.map((template) => sometimesWrong(commandOf(template, { ...pools, key: fc.constantFrom(...KEYS) }))))
+        const command = fc.oneof(...withoutClock(templates).map((template) => sometimesWrong(commandOf(template, { ...pools, key: fc.constantFrom(...KEYS) }))))
         await Promise.all([ours, real].map((wire) => wire.exchange([...CLEAN, ['FLUSHALL'], ['SCRIPT', 'FLUSH']])))
         for (let count = 0; count < sequencesPerWeight * weights[at]!; count++) await compare(fc.sample(command, { numRuns: SEQUENCE_LENGTH, seed: SEED + 100_000 * protocol + count, unbiased: true }), ours, real, tally)
       }
@@ -87,6 +89,6 @@ async function compare(drawn: readonly Command[], ours: Wire, real: Wire, tally:
   const sent = drawn.map((command, at) => (!isRefused[at] ? command : command[0] === 'EXEC' ? ['DISCARD'] : command[0] === 'WATCH' ? ['WATCH', 'unused'] : ['REFUSED']))
   const expected = (await real.exchange([...CLEAN, ...sent])).slice(CLEAN.length)
   const told = (all: readonly string[]): string[] => comparableAll(sent.map(([name]) => name!), all).map((reply, at) => `${drawn[at]!.join(' ')} -> ${isRefused[at] ? 'refused' : reply}`)
-  expect(told(replies)).toEqual(told(expected))
+  expect.soft(told(replies)).toEqual(told(expected))
   for (const refused of isRefused) tally[refused ? 'refused' : 'compared']++
 }
