@@ -1,7 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { type CommandFacts, factsOf } from '../command-facts.ts'
-import type { Greeting } from '../greeting.ts'
+import { type Greeting, keyOf } from '../greeting.ts'
 import { LinkSet } from '../link-pool.ts'
 import { GreetingRefused, NodeLink } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
@@ -74,7 +74,8 @@ export class Courier {
       const link = new NodeLink(map.home, path, this.greeting)
       const reply = await link.ask(args).catch((failure: Error) => failure).finally(() => link.close())
       if (typeof reply === 'string') {
-        if (!isError(reply)) this.take(greeting)
+        // New links would end a WATCH.
+        if (!isError(reply) && keyOf(greeting) !== keyOf(this.greeting)) this.take(greeting)
         return reply
       }
       if (reply instanceof GreetingRefused) return reply.reply

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { elementsOf } from '../../../src-main/proxy/reply-cutter.ts'
 import { isMissing } from '../../support/program.ts'
 import { startNodes, type TestNode } from '../../support/redis-nodes.ts'
 import { type RunningProxy, startProxy } from '../../support/running-proxy.ts'
@@ -87,8 +88,22 @@ async function compare(drawn: readonly Command[], ours: Wire, real: Wire, tally:
   const isRefused = replies.map((reply) => REFUSED.test(reply))
   // In place of a refused command comes one that does the same to a transaction.
   const sent = drawn.map((command, at) => (!isRefused[at] ? command : command[0] === 'EXEC' ? ['DISCARD'] : command[0] === 'WATCH' ? ['WATCH', 'unused'] : ['REFUSED']))
+  for (const [at, refusal] of refusedAtExec(drawn, replies)) {
+    sent[at] = ['EVAL', 'return redis.error_reply(ARGV[1])', '0', refusal.slice(1, -2)]
+    isRefused[at] = true
+  }
   const expected = (await real.exchange([...CLEAN, ...sent])).slice(CLEAN.length)
   const told = (all: readonly string[]): string[] => comparableAll(sent.map(([name]) => name!), all).map((reply, at) => `${drawn[at]!.join(' ')} -> ${isRefused[at] ? 'refused' : reply}`)
   expect.soft(told(replies)).toEqual(told(expected))
   for (const refused of isRefused) tally[refused ? 'refused' : 'compared']++
+}
+
+/** Commands that a node has queued, and refused only when they were to run: their places, with the refusals. */
+function refusedAtExec(drawn: readonly Command[], replies: readonly string[]): [number, string][] {
+  const queued = replies.flatMap((reply, at) => (reply === '+QUEUED\r\n' ? [at] : []))
+  return replies.flatMap((reply, execAt) => {
+    const results = drawn[execAt]![0] === 'EXEC' && reply[0] === '*' ? elementsOf(reply) : []
+    const places = queued.filter((at) => at < execAt).slice(-results.length)
+    return results.flatMap((result, at): [number, string][] => (REFUSED.test(result) ? [[places[at]!, result]] : []))
+  })
 }

@@ -147,6 +147,11 @@ for (const kind of ['redis-server', 'valkey-9', 'slotscope'] as const) describe.
       expect(ours).toEqual(real)
     })
 
+    it('keeps watching a key after a SELECT that changes nothing', async () => {
+      const say = await wireTo((await start('single')).port)
+      expect((await say('WATCH a', 'SELECT 0', 'MULTI', 'INCR a', 'EXEC')).at(-1)).toBe('*1\r\n:1\r\n')
+    })
+
     it('brings the keyspace notifications of all primaries', async () => {
       const { port } = await start('single')
       for (const node of cluster.nodes) await node.call('config', 'set', 'notify-keyspace-events', 'E$')
