@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { closeSync, createReadStream, existsSync, fdatasyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -49,7 +50,7 @@ export class CopyRecord {
   /** Opens a new record, or that of an earlier process. */
   static async open(path: string): Promise<CopyRecord> {
     const record = new CopyRecord(path)
-    if (existsSync(path)) for await (const line of createInterface({ input: createReadStream(path, 'utf8') })) record.read(line)
+    if (existsSync(path)) await readLines(path, (line) => record.read(line))
     makePrivateFolder(dirname(path))
     record.rewrite()
     return record
@@ -179,3 +180,13 @@ export function removeCopyRecord(path: string): void {
 }
 
 const base64 = (bytes: Bytes): string => Buffer.from(bytes, 'latin1').toString('base64')
+
+/** A stream closes its file some time after its end. That is waited for, because Windows can't replace or remove a file that is open. */
+async function readLines(path: string, onLine: (line: string) => void): Promise<void> {
+  const input = createReadStream(path, 'utf8')
+  try {
+    for await (const line of createInterface({ input })) onLine(line)
+  } finally {
+    if (!input.closed) await once(input.destroy(), 'close')
+  }
+}
