@@ -30,7 +30,7 @@ export const SCHEMES: Readonly<Record<SchemeName, (situation: Situation) => Plac
 }
 
 /** How many of `total` each node gets. The counts add up to it exactly. */
-export function sharesOf(total: number, nodes: readonly WeightedNode[]): number[] {
+function sharesOf(total: number, nodes: readonly WeightedNode[]): number[] {
   const allWeight = nodes.reduce((sum, { weight }) => sum + weight, 0)
   let weightSoFar = 0
   return nodes.map(({ weight }) => -Math.round((total * weightSoFar) / allWeight) + Math.round((total * (weightSoFar += weight)) / allWeight))

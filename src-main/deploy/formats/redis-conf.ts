@@ -3,6 +3,8 @@ import type { DeployFile } from '../deploy-data.ts'
 import { confText, hostNodeLines, PASSWORD_WORDS, readme } from './common-text.ts'
 import { createScript } from './create-script.ts'
 
+const IS_RUNNING = '[ -f "data/$port/redis.pid" ] && kill -0 "$(cat "data/$port/redis.pid")" 2>/dev/null'
+
 /** Nodes of one machine, each with a file in `conf`, a folder in `data` and a log in `log`. Paths are relative, so the folder can move. */
 export function redisConfFiles(blueprint: Blueprint, layout: Layout): DeployFile[] {
   const nodes = nodesOf(blueprint, layout)
@@ -15,18 +17,19 @@ set -eu
 cd "$(dirname "$0")"
 ${needsPassword ? ': "${REDIS_PASSWORD:?Set REDIS_PASSWORD first}"\n' : ''}for port in ${ports}; do
   mkdir -p "data/$port" log
-  [ -f "data/$port/redis.pid" ] && kill -0 "$(cat "data/$port/redis.pid")" 2>/dev/null && continue
+  ${IS_RUNNING} && continue
   ${blueprint.server}-server "conf/redis-$port.conf" ${PASSWORD_WORDS}
 done
 echo "Started. Logs are in $PWD/log."
 `
   const stop = `#!/bin/sh
-# Stops the nodes, and waits until they have saved their keys.
+# Stops the nodes that start.sh has started. After a crash, another server may have one of their ports.
 set -eu
 cd "$(dirname "$0")"
 [ -z "\${REDIS_PASSWORD:-}" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"
 for port in ${ports}; do
-  [ ! -f "data/$port/redis.pid" ] || ${blueprint.server}-cli -h ${host} -p "$port" shutdown || true
+  ${IS_RUNNING} || continue
+  ${blueprint.server}-cli -h ${host} -p "$port" shutdown
 done
 `
   return [

@@ -47,19 +47,24 @@ export class Courier {
   }
 
   /**
-   * One reply from each primary. If one of them can't answer, all are asked again once the table is read, so the command must be one that
-   * may run twice. @returns the first error instead, if there is one
+   * One reply from each primary. It waits for those that can't answer, or for their successors. The others are not asked again: a second
+   * FLUSHALL would delete what was written since the first. @returns the first error instead, if there is one
    */
   async askAll(command: CommandFacts): Promise<Bytes[] | Bytes> {
     const { map } = this.parts
     const startedAtMs = performance.now()
+    const replies = new Map<NodeAddress, Bytes>()
     // Nodes don't redirect commands without keys, so nothing else would tell of a new primary.
     for (await map.refresh(0); ; await map.refresh()) {
-      const errands = await Promise.all(map.primaries.map((node) => new Promise<Errand>((resolve) => this.errand(command, node).send(resolve))))
-      const late = errands.find(({ reply }) => reply === undefined || reply.startsWith('-READONLY'))
-      if (late === undefined) return errands.map(({ reply }) => reply!).find(isError) ?? errands.map(({ reply }) => reply!)
-      const isRefused = typeof late.outcome === 'object' && late.outcome.failure instanceof GreetingRefused
-      if (isRefused || this.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return late.finish(() => false)
+      const { primaries } = map
+      const errands = await Promise.all(primaries.filter((node) => !replies.has(node)).map((node) => new Promise<Errand>((resolve) => this.errand(command, node).send(resolve))))
+      for (const { node, reply } of errands) if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
+      const late = errands.filter(({ node }) => !replies.has(node))
+      const all = primaries.map((node) => replies.get(node)!)
+      if (late.length === 0) return all.find(isError) ?? all
+      const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
+      if (hopeless !== undefined) return hopeless
+      if (this.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return late[0]!.finish(() => false)
     }
   }
 

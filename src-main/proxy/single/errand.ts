@@ -16,6 +16,8 @@ const MOST_PAUSE_MS = 100
 const QUICK_HOPS = 3
 /** The node has not run the command, and it or another may do so soon. */
 const PASSING = /^-(TRYAGAIN|CLUSTERDOWN|LOADING|MASTERDOWN|UNBLOCKED force)/
+/** The same in the servers' own words. A script may return any error after it has written. */
+const PASSING_BEFORE_SCRIPT = /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
 const IGNORED: Waiter = { onReply: () => undefined, onLost: () => undefined }
 
 /** What one attempt came to. */
@@ -23,7 +25,7 @@ export type Outcome = Bytes | { readonly failure: ConnectFailure; readonly wasSe
 
 /** One command for one node, with all its attempts. */
 export class Errand implements Attempt, Waiter {
-  command: CommandFacts
+  readonly command: CommandFacts
   readonly visitor: Visitor
   node: NodeAddress
   asking = false
@@ -47,7 +49,10 @@ export class Errand implements Attempt, Waiter {
   /** The reply, if the last attempt has brought one that is final. */
   get reply(): Bytes | undefined {
     const { outcome } = this
-    return typeof outcome === 'string' && !(isError(outcome) && (PASSING.test(outcome) || /^-(MOVED|ASK) /.test(outcome))) ? outcome : undefined
+    if (typeof outcome !== 'string') return undefined
+    if (!isError(outcome)) return outcome
+    const passing = /^(eval|fcall)/.test(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING
+    return passing.test(outcome) || /^-(MOVED|ASK) /.test(outcome) ? undefined : outcome
   }
 
   /** Makes one attempt. */
@@ -65,7 +70,7 @@ export class Errand implements Attempt, Waiter {
     if (this.outcome === undefined) await this.#attempt()
     const startedAtMs = performance.now()
     for (let retries = 0; ; retries++) {
-      const reply = this.reply ?? this.#hopelessReply()
+      const reply = this.reply ?? this.hopelessReply()
       if (reply !== undefined) return reply
       if (!isWanted() || performance.now() - startedAtMs > PATIENCE_MS) return this.#lastWord()
       await this.#chooseNext(retries)
@@ -99,8 +104,8 @@ export class Errand implements Attempt, Waiter {
     return (typeof slot === 'number' ? map.ownerOf(slot) : undefined) ?? map.home
   }
 
-  /** A write whose reply was lost is never sent again: it may have run. */
-  #hopelessReply(): Bytes | undefined {
+  /** The error for a failed attempt that must not be repeated. A write whose reply was lost is one: it may have run. */
+  hopelessReply(): Bytes | undefined {
     const outcome = this.outcome!
     if (typeof outcome === 'string') return undefined
     const { failure, wasSent } = outcome

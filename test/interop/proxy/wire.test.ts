@@ -207,5 +207,23 @@ for (const kind of ['redis-server', 'valkey-9', 'slotscope'] as const) describe.
       await until('it is told', () => heard().startsWith('-ERR Protocol error'))
       expect(await say('EXISTS a', 'SHUTDOWN', 'INFO cluster')).toEqual([':1\r\n', expect.stringContaining('SHUTDOWN is not available'), expect.stringContaining('cluster_enabled:0')])
     })
+
+    it('runs a script once, even if its own error sounds like one that passes', async () => {
+      const say = await wireTo((await start('single')).port)
+      expect(await say('EVAL redis.call("incr",KEYS[1]);return{err="TRYAGAIN\\32later"} 1 a', 'GET a')).toEqual(['-TRYAGAIN later\r\n', '$1\r\n1\r\n'])
+    })
+
+    // The last one: it takes a primary away.
+    it('flushes each primary once while it waits for one that is down', async () => {
+      const { port } = await start('single')
+      const first = cluster.nodes[0]!
+      await first.call('set', 'b', 'before')
+      await cluster.nodes[2]!.crash()
+      tap(port, 'FLUSHALL\r\n')
+      await until('the first primary is flushed', async () => (await first.call('exists', 'b')) === 0)
+      await first.call('set', 'b', 'after')
+      await delay(600)
+      expect(await first.call('get', 'b')).toBe('after')
+    })
   })
 })
