@@ -54,6 +54,8 @@ export default defineConfig({
           'newer-node': at('src-main/cli/newer-node.ts'),
           worker: at('src-main/engine/worker.ts'),
           'script-thread': at('src-main/engine/sentinel/script-thread.ts'),
+          'playback-thread': at('src-main/gossip/playback-thread.ts'),
+          testing: at('src-main/testing/testing.ts'),
           library: at('src-main/library.ts'),
         },
         // Optional native accelerators of ws and ssh2; they do without them.

@@ -3,6 +3,8 @@ import { appSchemas, type AppAnswers, type AppEvents } from './app.ts'
 import { clientRedirectSchemas, type ClientRedirectAnswers, type ClientRedirectEvents } from './client-redirects.ts'
 import { connectionSchemas, type ConnectionAnswers, type ConnectionEvents } from './connections.ts'
 import { deploySchemas, type DeployAnswers } from './deploy.ts'
+import { drillSchemas, type DrillAnswers, type DrillEvents } from './drills.ts'
+import { gossipSchemas, type GossipAnswers, type GossipEvents } from './gossip.ts'
 import { labSchemas, type LabAnswers } from './lab.ts'
 import { partitionSchemas, type PartitionAnswers } from './partition.ts'
 import { proxySchemas, type ProxyAnswers } from './proxy.ts'
@@ -24,6 +26,8 @@ export const callSchemas = {
   ...clientRedirectSchemas,
   ...connectionSchemas,
   ...deploySchemas,
+  ...drillSchemas,
+  ...gossipSchemas,
   ...labSchemas,
   ...partitionSchemas,
   ...proxySchemas,
@@ -36,10 +40,10 @@ export const callSchemas = {
 } as const
 
 /** Answer types by call name. */
-export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers {}
+export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
-export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents {}
+export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents {}
 
 export type CallName = keyof typeof callSchemas
 export type CallArgument<N extends CallName> = v.InferInput<(typeof callSchemas)[N]>

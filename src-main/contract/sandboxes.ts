@@ -1,9 +1,21 @@
 import * as v from 'valibot'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { BarredFaults, StandingFaults } from '../sandbox/faults/fault-data.ts'
 import { id, port } from './fields.ts'
 import type { ConnectionInfo } from './connections.ts'
 
 /* Sandboxes: clusters and other deployments on this machine. */
+
+const ports = v.pipe(v.array(port), v.minLength(1), v.maxLength(1000))
+const links = { ports, others: v.optional(ports), oneWay: v.optional(v.boolean()) }
+const fault = v.variant('kind', [
+  v.object({ kind: v.picklist(['kill', 'shutdown', 'pause', 'resume', 'restart', 'restart-empty', 'disk-full']), ports }),
+  v.object({ kind: v.literal('clock-jump'), ports, byMs: v.number() }),
+  v.object({ kind: v.literal('cut'), ...links }),
+  v.object({ kind: v.literal('slow'), ...links, delayMs: v.number() }),
+  v.object({ kind: v.literal('lossy'), ...links, lossPercent: v.number() }),
+  v.object({ kind: v.literal('heal'), ports: v.optional(ports), others: v.optional(ports) }),
+])
 
 export const sandboxSchemas = {
   'sandbox.list': v.object({}),
@@ -19,6 +31,8 @@ export const sandboxSchemas = {
     chain: v.optional(v.boolean()),
     /** Keep the data when the sandbox stops, until `sandbox.remove`. */
     keep: v.optional(v.boolean()),
+    /** Only for real servers: their connections pass a relay, so that links can be cut or slowed. */
+    relay: v.optional(v.boolean()),
   }),
   'sandbox.stop': v.object({ sandboxId: id }),
   /** Starts a stopped sandbox again with its data. */
@@ -34,10 +48,12 @@ export const sandboxSchemas = {
   'sandbox.grow': v.object({ sandboxId: id, count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)) }),
   /** Does something to one node of a running sandbox. `restart` also starts a node that has ended; `remove` is for nodes that are no members. */
   'sandbox.node': v.object({ sandboxId: id, port, action: v.picklist(['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove']) }),
+  /** A delay is from 1 ms to a minute, a loss from 1 to 90 %, a jump at most ten years. */
+  'sandbox.fault': v.object({ sandboxId: id, fault }),
 } as const
 
 /** Seconds that a page waits for an answer, where half a minute is too short: these start or stop nodes. */
-export const sandboxTimeLimitsS = { 'sandbox.up': 120, 'sandbox.again': 120, 'sandbox.stop': 120, 'sandbox.grow': 120, 'sandbox.node': 120 } as const
+export const sandboxTimeLimitsS = { 'sandbox.up': 120, 'sandbox.again': 120, 'sandbox.stop': 120, 'sandbox.grow': 120, 'sandbox.node': 120, 'sandbox.fault': 120 } as const
 
 export interface SandboxNodeInfo {
   readonly nodeId: string
@@ -64,6 +80,9 @@ export interface SandboxInfo {
   readonly status: 'starting' | 'ready' | 'stopping' | 'stopped' | 'failed'
   readonly reason: string | undefined
   readonly nodes: readonly SandboxNodeInfo[]
+  readonly faults: StandingFaults
+  /** The faults that it can't have, each with the reason. */
+  readonly barredFaults: BarredFaults
   /** Time from the request until all nodes agreed. */
   readonly readyMs: number | undefined
   /** The connection that the app has opened to it, if any. */
@@ -86,6 +105,7 @@ export interface SandboxAnswers {
   'sandbox.remove': null
   'sandbox.grow': readonly NodeAddress[]
   'sandbox.node': null
+  'sandbox.fault': null
 }
 
 export interface SandboxEvents {

@@ -15,7 +15,9 @@ import { connectionCalls } from './connection.ts'
 import { Connections } from './connections.ts'
 import { deployCalls } from './deploy.ts'
 import { dispatch } from './dispatch.ts'
+import { drillCalls } from './drills.ts'
 import { EventOutbox } from './event-outbox.ts'
+import { gossipCalls, GossipWatches } from './gossip.ts'
 import { LabBenches, labCalls } from './lab.ts'
 import { partitionCalls } from './partition.ts'
 import { profileCalls, Profiles } from './profiles.ts'
@@ -61,6 +63,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   const lab = new LabBenches(connections, log)
   const changes = new Changes(connections, broadcast, journalPlace(process.env))
   const clientRedirects = new ClientRedirects(connections, sandboxes)
+  const gossip = new GossipWatches(connections, sandboxes)
   const keySets = new Map<string, KeySet>()
   const table: CallTable = {
     ...appCalls({ version, shell }),
@@ -79,6 +82,8 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...partitionCalls(connections, keySets),
     ...proxyCalls(new Proxies(connections)),
     ...deployCalls(connections),
+    ...drillCalls(),
+    ...gossipCalls(gossip),
   }
 
   const openSession = (sink: EventSink): Session => {
@@ -94,6 +99,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
         outbox.close()
         terminals.closeOf(sessionId)
         clientRedirects.closeOf(sessionId)
+        gossip.closeOf(sessionId)
         lab.closeOf(sessionId)
         keySets.delete(sessionId)
       },

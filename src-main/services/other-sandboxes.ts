@@ -31,6 +31,8 @@ function infoOf(description: SandboxDescription, isKept: boolean): SandboxInfo {
     status: isKept ? 'stopped' : description.control === undefined ? 'starting' : 'ready',
     reason: undefined,
     nodes: nodesIn(description).map((node) => (isKept ? { ...node, status: 'stopped', reason: undefined } : node)),
+    faults: { links: [], fullDisks: [], clocks: [] },
+    barredFaults: {},
     readyMs: undefined,
     connectionId: undefined,
   }

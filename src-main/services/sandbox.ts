@@ -157,7 +157,7 @@ export class Sandboxes {
 }
 
 /** Calls about sandboxes. */
-export function sandboxCalls(sandboxes: Sandboxes): CallTable<'sandbox.list' | 'sandbox.up' | 'sandbox.stop' | 'sandbox.again' | 'sandbox.connect' | 'sandbox.remove' | 'sandbox.grow' | 'sandbox.node'> {
+export function sandboxCalls(sandboxes: Sandboxes): CallTable<'sandbox.list' | 'sandbox.up' | 'sandbox.stop' | 'sandbox.again' | 'sandbox.connect' | 'sandbox.remove' | 'sandbox.grow' | 'sandbox.node' | 'sandbox.fault'> {
   return {
     'sandbox.list': () => sandboxes.list,
     'sandbox.up': (options) => sandboxes.start(options),
@@ -171,6 +171,7 @@ export function sandboxCalls(sandboxes: Sandboxes): CallTable<'sandbox.list' | '
       await sandboxes.remove(sandboxId)
       return null
     },
+    'sandbox.fault': () => null,
     'sandbox.grow': (request) => sandboxes.grow(request),
     'sandbox.node': async (request) => {
       await sandboxes.actOnNode(request)
@@ -187,5 +188,5 @@ function otherOf(sandboxId: string): OtherSandbox {
 }
 
 function infoOf({ sandbox, connectionId }: Entry): SandboxInfo {
-  return { ...sandbox.snapshot, origin: 'app', keepsData: sandbox.keepsData, connectionId }
+  return { ...sandbox.snapshot, faults: { links: [], fullDisks: [], clocks: [] }, barredFaults: {}, origin: 'app', keepsData: sandbox.keepsData, connectionId }
 }

@@ -16,6 +16,7 @@ import { sandboxNodesEn } from './sandbox-nodes-en.ts'
 import { schemesEn } from './schemes-en.ts'
 import { proxyEn } from './proxy-en.ts'
 import { deployEn } from './deploy-en.ts'
+import { gossipEn } from './gossip-en.ts'
 import { withoutClusterEn } from './without-cluster-en.ts'
 
 /* English, and the shape every other language has to have. */
@@ -43,6 +44,7 @@ export const en = {
   ...schemesEn,
   ...proxyEn,
   ...deployEn,
+  ...gossipEn,
   app: {
     offline: 'Connection to Slotscope lost. Trying again…',
     offlineHint: 'This page may be out of date. Is `slotscope web` still running?',
@@ -151,7 +153,7 @@ export const en = {
     NO_AUTH: 'Enter the user and password.',
     PORT_IN_USE: 'Choose another first port. Each node also uses its port + 10000.',
   },
-  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy' },
+  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy', drills: 'Drills' },
   topology: {
     label: 'Cluster topology',
     graph: 'Graph',

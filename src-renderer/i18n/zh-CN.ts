@@ -18,6 +18,7 @@ import { sandboxNodesZh } from './sandbox-nodes-zh.ts'
 import { schemesZh } from './schemes-zh.ts'
 import { proxyZh } from './proxy-zh.ts'
 import { deployZh } from './deploy-zh.ts'
+import { gossipZh } from './gossip-zh.ts'
 import { withoutClusterZh } from './without-cluster-zh.ts'
 
 /* 简体中文。协议中的词（MOVED、ASK、CROSSSLOT）保持原样。 */
@@ -42,6 +43,7 @@ export const zhCN: Messages = {
   ...schemesZh,
   ...proxyZh,
   ...deployZh,
+  ...gossipZh,
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',
     offlineHint: '当前页面的内容可能已过时。`slotscope web` 是否仍在运行？',
@@ -149,7 +151,7 @@ export const zhCN: Messages = {
     NO_AUTH: '请填写用户和密码。',
     PORT_IN_USE: '请换一个起始端口。每个节点还会占用“端口 + 10000”。',
   },
-  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署' },
+  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署', drills: '演练' },
   topology: {
     label: '集群拓扑',
     graph: '拓扑图',

@@ -12,6 +12,7 @@ import { Changes, type ChangeSettings, type WantedChange } from './changes.svelt
 import { ClientRedirects } from './client-redirects.svelte.ts'
 import { Connections } from './connections.svelte.ts'
 import { Deploy } from './deploy.svelte.ts'
+import { Gossip } from './gossip.svelte.ts'
 import { HealthChecks } from './health-checks.svelte.ts'
 import { Lab } from './lab.svelte.ts'
 import { Language } from './language.svelte.ts'
@@ -73,6 +74,7 @@ export class App {
   readonly schemes: Schemes
   readonly proxy: ProxyDesk
   readonly deploy: Deploy
+  readonly gossip: Gossip
   readonly trials = new Trials()
   info = $state.raw<AppInfo | undefined>(undefined)
   link = $state<LinkStatus>('connecting')
@@ -107,6 +109,7 @@ export class App {
     this.schemes = new Schemes(bridge)
     this.proxy = new ProxyDesk(bridge)
     this.deploy = new Deploy(bridge)
+    this.gossip = new Gossip(bridge)
     bridge.onLink((status) => {
       this.link = status
       if (status === 'open') void this.#load()

@@ -2,7 +2,7 @@ import type { Result } from '../../src-main/contract/errors.ts'
 import type { Question } from './palette-command.ts'
 import { recall, recallNumber, remember } from './remembered.ts'
 
-export const VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy'] as const
+export const VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills'] as const
 export type View = (typeof VIEWS)[number]
 export const DOCK_TABS = ['terminal', 'trace', 'changes'] as const
 export type DockTab = (typeof DOCK_TABS)[number]

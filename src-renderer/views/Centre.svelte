@@ -7,6 +7,7 @@
   import Inspector from './inspector/Inspector.svelte'
   import ChangeStrip from './change/ChangeStrip.svelte'
   import DeployView from './deploy/DeployView.svelte'
+  import DrillsView from './drills/DrillsView.svelte'
   import LabView from './lab/LabView.svelte'
   import { PALETTE_KEYS } from './palette/shortcuts.ts'
   import ProxyView from './proxy/ProxyView.svelte'
@@ -24,6 +25,7 @@
     { id: 'slots', label: app.messages.tabs.slots, icon: 'slots' },
     { id: 'proxy', label: app.messages.tabs.proxy, icon: 'exchange' },
     { id: 'deploy', label: app.messages.tabs.deploy, icon: 'box' },
+    { id: 'drills', label: app.messages.tabs.drills, icon: 'alert' },
   ])
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
   const inspectorWithin = $derived(layout.narrow && layout.view === 'topology' && (layout.inspectorAsked || app.selection.current.kind !== 'none') && app.connections.selected !== undefined)
@@ -75,6 +77,8 @@
       <LabView />
     {:else if layout.view === 'deploy'}
       <DeployView />
+    {:else if layout.view === 'drills'}
+      <DrillsView />
     {:else if app.loaded && app.connections.selected === undefined}
       <StartView />
     {:else if layout.view === 'proxy' && app.connections.selected !== undefined}

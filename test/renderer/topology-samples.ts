@@ -45,7 +45,7 @@ export function sandboxOf(nodeCount: number, endedPorts: readonly number[] = [])
   const nodes = Array.from({ length: nodeCount }, (_, number) => ({
     nodeId: nodeId(number), host: '127.0.0.1', port: 7000 + number, role: 'primary' as const, membership: 'member' as const, status: endedPorts.includes(7000 + number) ? 'stopped' as const : 'running' as const, reason: undefined,
   }))
-  return { sandboxId: 'shop', origin: 'app', keepsData: true, name: 'shop', engine: 'embedded', mode: 'cluster', status: 'ready', reason: undefined, nodes, readyMs: 250, connectionId: 'c1' }
+  return { sandboxId: 'shop', origin: 'app', keepsData: true, name: 'shop', engine: 'embedded', mode: 'cluster', status: 'ready', reason: undefined, nodes, faults: { links: [], fullDisks: [], clocks: [] }, barredFaults: {}, readyMs: 250, connectionId: 'c1' }
 }
 
 export function nodeId(number: number): string {

@@ -1,0 +1,3 @@
+import type { gossipEn } from './gossip-en.ts'
+
+export const gossipZh: typeof gossipEn = { gossip: {} }

@@ -1,0 +1,5 @@
+<script lang="ts">
+  import GossipView from '../gossip/GossipView.svelte'
+</script>
+
+<GossipView />
