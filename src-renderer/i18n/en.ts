@@ -16,6 +16,7 @@ import { sandboxNodesEn } from './sandbox-nodes-en.ts'
 import { schemesEn } from './schemes-en.ts'
 import { proxyEn } from './proxy-en.ts'
 import { deployEn } from './deploy-en.ts'
+import { drillsEn } from './drills-en.ts'
 import { gossipEn } from './gossip-en.ts'
 import { withoutClusterEn } from './without-cluster-en.ts'
 
@@ -44,6 +45,7 @@ export const en = {
   ...schemesEn,
   ...proxyEn,
   ...deployEn,
+  ...drillsEn,
   ...gossipEn,
   app: {
     offline: 'Connection to Slotscope lost. Trying again…',

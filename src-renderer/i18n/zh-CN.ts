@@ -18,6 +18,7 @@ import { sandboxNodesZh } from './sandbox-nodes-zh.ts'
 import { schemesZh } from './schemes-zh.ts'
 import { proxyZh } from './proxy-zh.ts'
 import { deployZh } from './deploy-zh.ts'
+import { drillsZh } from './drills-zh.ts'
 import { gossipZh } from './gossip-zh.ts'
 import { withoutClusterZh } from './without-cluster-zh.ts'
 
@@ -43,6 +44,7 @@ export const zhCN: Messages = {
   ...schemesZh,
   ...proxyZh,
   ...deployZh,
+  ...drillsZh,
   ...gossipZh,
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',

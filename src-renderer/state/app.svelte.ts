@@ -12,6 +12,7 @@ import { Changes, type ChangeSettings, type WantedChange } from './changes.svelt
 import { ClientRedirects } from './client-redirects.svelte.ts'
 import { Connections } from './connections.svelte.ts'
 import { Deploy } from './deploy.svelte.ts'
+import { Drills } from './drills.svelte.ts'
 import { Gossip } from './gossip.svelte.ts'
 import { HealthChecks } from './health-checks.svelte.ts'
 import { Lab } from './lab.svelte.ts'
@@ -74,6 +75,7 @@ export class App {
   readonly schemes: Schemes
   readonly proxy: ProxyDesk
   readonly deploy: Deploy
+  readonly drills = new Drills()
   readonly gossip: Gossip
   readonly trials = new Trials()
   info = $state.raw<AppInfo | undefined>(undefined)
