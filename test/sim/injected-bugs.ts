@@ -4,9 +4,9 @@ import { AT } from '../../src-main/engine/bus/layout.ts'
 import type { MessageType } from '../../src-main/engine/bus/message.ts'
 import { isPrimary } from '../../src-main/engine/cluster/node.ts'
 import type { ClusterState } from '../../src-main/engine/cluster/state.ts'
-import type { Weather } from './schedule.ts'
-import type { SimNode } from './sim-node.ts'
-import type { Tampering } from './tampering.ts'
+import type { Weather } from '../../src-main/simulator/schedule.ts'
+import type { SimNode } from '../../src-main/simulator/sim-node.ts'
+import type { Tampering } from '../../src-main/simulator/tampering.ts'
 
 /** A bug, the invariant that must notice it, and under which weather it shows. */
 export interface InjectedBug {

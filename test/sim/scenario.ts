@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Schedule } from './schedule.ts'
+import type { Schedule } from '../../src-main/simulator/schedule.ts'
 
 const FOLDER = fileURLToPath(new URL('scenarios/', import.meta.url))
 

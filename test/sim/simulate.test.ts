@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { FAULT_KINDS } from './faults/fault.ts'
-import { drawSchedule, WEATHERS } from './schedule.ts'
+import { FAULT_KINDS } from '../../src-main/simulator/faults/fault.ts'
+import { drawSchedule, WEATHERS } from '../../src-main/simulator/schedule.ts'
 import { runSimulation, type SimulationResult } from './simulate.ts'
 
 const SEEDS = Array.from({ length: 16 }, (_, index) => 5000 + index)

@@ -1,6 +1,6 @@
 import type { AdminCommand } from '../../src-main/engine/cluster/admin/command.ts'
-import { applyFault, endAllFaults } from './faults/apply.ts'
-import type { FaultKind } from './faults/fault.ts'
+import { applyFault, disturb, endAllFaults } from '../../src-main/simulator/faults/apply.ts'
+import type { FaultKind } from '../../src-main/simulator/faults/fault.ts'
 import { expendablePrimary, failoverLimitMs, orphanLimitMs, replicasOf, settleLimitMs, soonOrphaned, tooOldToStand, whyUnsettled } from './invariants/liveness.ts'
 import type { LossKind } from './invariants/loss-windows.ts'
 import { checkVotes } from './invariants/s1-votes.ts'
@@ -10,11 +10,11 @@ import { checkMinority } from './invariants/s4-minority.ts'
 import { checkLoss } from './invariants/s5-loss.ts'
 import { checkOwnership } from './invariants/s7-ownership.ts'
 import { checkCopies } from './invariants/s8-copies.ts'
-import { anyOpenSlot, fixOpenSlots } from './operator.ts'
-import { drawSchedule, type Schedule, type ScheduleOptions } from './schedule.ts'
-import type { SimNode } from './sim-node.ts'
-import type { Tampering } from './tampering.ts'
-import { type Violation, World } from './world.ts'
+import { anyOpenSlot, fixOpenSlots } from '../../src-main/simulator/operator.ts'
+import { drawSchedule, type Schedule, type ScheduleOptions } from '../../src-main/simulator/schedule.ts'
+import type { SimNode } from '../../src-main/simulator/sim-node.ts'
+import type { Tampering } from '../../src-main/simulator/tampering.ts'
+import { type Violation, World } from '../../src-main/simulator/world.ts'
 
 /** Longest jump of a clock after which liveness can still be expected in time; an hour wrong blocks timers for an hour. */
 const HARMLESS_JUMP_MS = 10_000
@@ -128,14 +128,10 @@ class Simulation {
 
   #disturb(): void {
     const world = this.#world
-    for (const fault of world.schedule.faults) {
-      world.timeline.after(fault.atMs, () => {
-        this.#onLine(`${Math.round(world.timeline.nowMs)} fault ${JSON.stringify(fault)}`)
-        if (applyFault(world, fault)) this.#faults.set(fault.kind, (this.#faults.get(fault.kind) ?? 0) + 1)
-      })
-    }
-    const longestMs = Math.max(0, ...world.schedule.faults.map((fault) => fault.atMs + fault.forMs))
-    world.run(Math.max(world.schedule.faultPhaseMs, longestMs))
+    disturb(world, (fault) => {
+      this.#onLine(`${Math.round(world.timeline.nowMs)} fault ${JSON.stringify(fault)}`)
+      if (applyFault(world, fault)) this.#faults.set(fault.kind, (this.#faults.get(fault.kind) ?? 0) + 1)
+    })
   }
 
   #mustSettle(): boolean {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { SimRandom } from './sim-random.ts'
-import { Timeline } from './timeline.ts'
+import { SimRandom } from '../../src-main/simulator/sim-random.ts'
+import { Timeline } from '../../src-main/simulator/timeline.ts'
 
 describe('virtual time', () => {
   it('runs events by time, and those of one moment in the order they were scheduled', () => {

@@ -1,7 +1,7 @@
 import { SLOT_COUNT } from '../../../src-main/engine/key-slot.ts'
 import { type ClusterNode, countWorkingReplicas, isPrimary } from '../../../src-main/engine/cluster/node.ts'
-import type { SimNode } from '../sim-node.ts'
-import type { World } from '../world.ts'
+import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
+import type { World } from '../../../src-main/simulator/world.ts'
 
 const SETTLE_MS = 5000
 const ELECTION_SPREAD_MS = 1000

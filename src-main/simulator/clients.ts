@@ -1,4 +1,4 @@
-import { type Route, routeCommand, servesSlot } from '../../src-main/engine/cluster/route.ts'
+import { type Route, routeCommand, servesSlot } from '../engine/cluster/route.ts'
 import { CLIENTS } from './paths.ts'
 import type { Write } from './ledger.ts'
 import type { SimNode } from './sim-node.ts'

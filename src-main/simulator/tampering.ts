@@ -1,7 +1,7 @@
-import type { Bytes } from '../../src-main/engine/bytes.ts'
-import type { ClusterConfig } from '../../src-main/engine/cluster/config.ts'
-import type { ClusterEffect } from '../../src-main/engine/cluster/effects.ts'
-import type { ClusterInput } from '../../src-main/engine/cluster/inputs.ts'
+import type { Bytes } from '../engine/bytes.ts'
+import type { ClusterConfig } from '../engine/cluster/config.ts'
+import type { ClusterEffect } from '../engine/cluster/effects.ts'
+import type { ClusterInput } from '../engine/cluster/inputs.ts'
 import type { SimNode } from './sim-node.ts'
 import type { Entry } from './store.ts'
 

@@ -1,10 +1,10 @@
-import type { Bytes } from '../../src-main/engine/bytes.ts'
-import type { StepResult } from '../../src-main/engine/cluster/core.ts'
-import type { ClusterInput } from '../../src-main/engine/cluster/inputs.ts'
+import type { Bytes } from '../engine/bytes.ts'
+import type { StepResult } from '../engine/cluster/core.ts'
+import type { ClusterInput } from '../engine/cluster/inputs.ts'
 import type { Write } from './ledger.ts'
 import type { SimNode } from './sim-node.ts'
 
-/** What a checker of one family of invariants may watch. */
+/** What a checker of one family of invariants may watch. The gossip inspector needs `after` for every step, with the bytes of each packet, also in a large cluster. */
 export interface Checker {
   before?(node: SimNode, input: ClusterInput): void
   after?(node: SimNode, input: ClusterInput, result: StepResult): void

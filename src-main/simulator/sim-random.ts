@@ -1,4 +1,4 @@
-import type { Random } from '../../src-main/engine/ports/random.ts'
+import type { Random } from '../engine/ports/random.ts'
 
 /**
  * Repeatable chance (sfc32 over a seed spread by splitmix32). `fork` derives an independent stream from a label without

@@ -1,6 +1,6 @@
-import type { Bytes } from '../../../src-main/engine/bytes.ts'
-import { u16, u32 } from '../../../src-main/engine/bus/big-endian.ts'
-import { AT, HEADER_SIZE_BYTES, SIGNATURE } from '../../../src-main/engine/bus/layout.ts'
+import type { Bytes } from '../../engine/bytes.ts'
+import { u16, u32 } from '../../engine/bus/big-endian.ts'
+import { AT, HEADER_SIZE_BYTES, SIGNATURE } from '../../engine/bus/layout.ts'
 import { SimRandom } from '../sim-random.ts'
 
 /** What strangers send to an open bus port: noise, wrong lengths, counts without entries, names that are none. */

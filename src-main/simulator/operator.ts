@@ -1,4 +1,4 @@
-import { isPrimary } from '../../src-main/engine/cluster/node.ts'
+import { isPrimary } from '../engine/cluster/node.ts'
 import type { SimNode } from './sim-node.ts'
 import type { World } from './world.ts'
 

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../src-main/engine/key-slot.ts'
+import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { Client } from './clients.ts'
 import type { FaultKind } from './faults/fault.ts'
 import { Digest } from './digest.ts'
@@ -170,5 +170,5 @@ function drawSlots(random: SimRandom): number[] {
 }
 
 function greatest(schedule: Schedule, kind: FaultKind): number {
-  return Math.max(0, ...schedule.faults.filter((fault) => fault.kind === kind).map((fault) => fault.amount))
+  return schedule.faults.reduce((most, fault) => (fault.kind === kind ? Math.max(most, fault.amount) : most), 0)
 }

@@ -14,6 +14,13 @@ const FLAPS = 6
 const REJOIN_PERIOD_MS = 1000
 const REJOIN_TRIES = 100
 
+/** Lets the part of the schedule with faults pass, and calls `begin` when the time of each has come. */
+export function disturb(world: World, begin: (fault: FaultEvent) => void): void {
+  const { faults, faultPhaseMs } = world.schedule
+  for (const fault of faults) world.timeline.after(fault.atMs, () => begin(fault))
+  world.run(faults.reduce((longestMs, fault) => Math.max(longestMs, fault.atMs + fault.forMs), faultPhaseMs))
+}
+
 /** Carries out a fault and arranges its end. Answers whether it had an effect. */
 export function applyFault(world: World, fault: FaultEvent): boolean {
   const nodes = fault.nodes.filter((index) => index < world.nodes.length).map((index) => world.node(index))

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../src-main/engine/bytes.ts'
+import type { Bytes } from '../engine/bytes.ts'
 
 /** What the disk holds after a power loss. */
 export type Aftermath = 'old' | 'new' | 'torn'
