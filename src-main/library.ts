@@ -1,5 +1,7 @@
 import { accessIn } from './sandbox/access/access.ts'
 import { readTls, type SandboxTls, tlsFilesIn } from './sandbox/access/tls-files.ts'
+import { type FaultCalls, faultCalls, type LinkOptions, type Ports } from './sandbox/faults/fault-calls.ts'
+import type { StandingFaults } from './sandbox/faults/fault-data.ts'
 import { Sandbox } from './sandbox/sandbox.ts'
 import { primaryNameOf } from './sandbox/modes/modes.ts'
 import type { SandboxOptions } from './sandbox/options.ts'
@@ -8,7 +10,7 @@ import type { SandboxNode, SandboxSnapshot } from './sandbox/snapshot.ts'
 export { SandboxRefusal } from './sandbox/refusal.ts'
 export type { SandboxRefusalCode } from './sandbox/refusal.ts'
 export type { SandboxEngine } from './sandbox/engines.ts'
-export type { SandboxNode, SandboxOptions, SandboxSnapshot, SandboxTls }
+export type { FaultCalls, LinkOptions, Ports, SandboxNode, SandboxOptions, SandboxSnapshot, SandboxTls, StandingFaults }
 
 export interface Address {
   readonly host: string
@@ -16,7 +18,7 @@ export interface Address {
 }
 
 /** Nodes that run for tests. `await using` stops them at the end of the block. */
-export interface RunningSandbox extends AsyncDisposable {
+export interface RunningSandbox extends FaultCalls, AsyncDisposable {
   readonly name: string
   /** Time from the call until all nodes agreed. */
   readonly readyMs: number
@@ -32,19 +34,12 @@ export interface RunningSandbox extends AsyncDisposable {
   readonly password: string | undefined
   /** The current state of the nodes. */
   readonly nodes: readonly SandboxNode[]
+  /** What is wrong with links, disks and clocks now. */
+  readonly faults: StandingFaults
   /** Starts empty nodes beside those of a cluster. They wait until something lets them join: `slotscope trib grow`, or CLUSTER MEET. */
   addNodes(count?: number): Promise<readonly Address[]>
   /** Ends a node that has not joined or has left the cluster, and deletes its data. Refused if it has keys that the cluster lacks. */
   removeNode(port: number): Promise<void>
-  /** Kills the node on this port without a clean stop, like kill -9. */
-  kill(port: number): Promise<void>
-  /** Ends the node on this port as a server ends that is told to. */
-  shutdown(port: number): Promise<void>
-  /** Starts a stopped node again with its data and its node id. */
-  restart(port: number): Promise<void>
-  /** Freezes the node on this port. Not available for embedded nodes. */
-  pause(port: number): Promise<void>
-  resume(port: number): Promise<void>
   /** Stops every node and deletes the data. Idempotent. */
   stop(): Promise<void>
 }
@@ -71,13 +66,12 @@ export async function startSandbox(options: SandboxOptions = {}): Promise<Runnin
     get nodes() {
       return sandbox.snapshot.nodes
     },
+    get faults() {
+      return sandbox.snapshot.faults
+    },
     addNodes: (count) => sandbox.addNodes(count),
     removeNode: (port) => sandbox.remove(port),
-    kill: (port) => sandbox.kill(port),
-    shutdown: (port) => sandbox.shutdown(port),
-    restart: (port) => sandbox.restart(port),
-    pause: (port) => sandbox.pause(port),
-    resume: (port) => sandbox.resume(port),
+    ...faultCalls((fault) => sandbox.inject(fault)),
     stop: () => sandbox.stop(),
     [Symbol.asyncDispose]: () => sandbox.stop(),
   }

@@ -2,15 +2,15 @@ import { Option } from 'commander'
 import type { Command } from 'commander'
 import { formatAddress } from '../explorer/address.ts'
 import { controlSandbox } from '../sandbox/control.ts'
-import type { ControlRequest, NodeAction } from '../sandbox/control.ts'
+import type { ControlRequest } from '../sandbox/control.ts'
 import { listSandboxes, nodesIn, type SandboxListing } from '../sandbox/data-folder.ts'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import type { SandboxNode } from '../sandbox/snapshot.ts'
 import type { CliIo } from './io.ts'
 import { accessFacts, accessFlags } from './sandbox-access.ts'
+import { addFault } from './sandbox-fault.ts'
+import { refusing } from './sandbox-refusals.ts'
 import { wholeNumber } from './whole-number.ts'
-
-const FAULTS: readonly NodeAction[] = ['kill', 'shutdown', 'pause', 'resume', 'restart']
 
 /** Adds the subcommands that ask a running sandbox for something. `done` gets the exit code of the one that was called. */
 export function addRequests(program: Command, io: CliIo, done: (exitCode: number) => void): void {
@@ -24,23 +24,11 @@ export function addRequests(program: Command, io: CliIo, done: (exitCode: number
     .command('remove-node <name> <node>')
     .description('end a node that has not joined the cluster or has left it, and delete its data; the node is given by its port or id')
     .action(async (name: string, node: string) => done(await ask(name, { verb: 'remove', node }, io)))
-  program
-    .command('fault <name> <fault> [node]')
-    .description(`cause a fault in a running sandbox: ${FAULTS.join(', ')}; the node is given by its port or id`)
-    .action(async (name: string, fault: string, node: string | undefined) => done(await inject(name, fault, node, io)))
+  addFault(program, io, done)
   program
     .command('stop <name>')
     .description('stop a running sandbox, even if another process runs it')
     .action(async (name: string) => done(await ask(name, { verb: 'stop' }, io)))
-}
-
-async function inject(name: string, fault: string, node: string | undefined, io: CliIo): Promise<number> {
-  const verb = FAULTS.find((known) => known === fault)
-  if (verb === undefined || node === undefined) {
-    io.stderr.write(`slotscope sandbox: fault needs the name of a sandbox, one of ${FAULTS.join(', ')}, and a node's port or id\n`)
-    return 2
-  }
-  return ask(name, { verb, node }, io)
 }
 
 function ask(name: string, request: ControlRequest, io: CliIo): Promise<number> {
@@ -49,7 +37,7 @@ function ask(name: string, request: ControlRequest, io: CliIo): Promise<number> 
 
 function addNodes(name: string | undefined, count: number, json: boolean, io: CliIo): Promise<number> {
   return refusing(io, async () => {
-    const sandbox = runningSandbox(name)
+    const sandbox = chosenSandbox(name)
     const nodes = await controlSandbox(sandbox.name, { verb: 'add-nodes', count })
     if (json) return nodes.forEach(({ host, port }) => io.stdout.write(`${JSON.stringify({ host, port })}\n`))
     const addresses = nodes.map(formatAddress).join(' ')
@@ -68,21 +56,10 @@ function replicasOption(members: readonly SandboxNode[], count: number): string 
 }
 
 /** The sandbox of that name, or the only one that runs. @throws SandboxRefusal NOT_FOUND */
-function runningSandbox(name: string | undefined): Pick<SandboxListing, 'name' | 'description'> & { readonly path?: string } {
+function chosenSandbox(name: string | undefined): Pick<SandboxListing, 'name' | 'description'> & { readonly path?: string } {
   const running = listSandboxes().filter(({ pid }) => pid !== undefined)
   if (name !== undefined) return running.find((one) => one.name === name) ?? { name, description: undefined }
   if (running.length === 1) return running[0]!
   const names = running.map((one) => `"${one.name}"`).join(', ')
   throw new SandboxRefusal('NOT_FOUND', running.length === 0 ? 'no sandbox is running' : `several sandboxes are running, so say which: ${names}`)
-}
-
-async function refusing(io: CliIo, act: () => Promise<unknown>): Promise<number> {
-  try {
-    await act()
-    return 0
-  } catch (failure) {
-    if (!(failure instanceof SandboxRefusal)) throw failure
-    io.stderr.write(`slotscope sandbox: ${failure.message}\n`)
-    return 1
-  }
 }

@@ -29,6 +29,7 @@ interface UpOptions extends AccessOptions {
   readonly mode?: SandboxModeName
   readonly nodeTimeout?: number
   readonly atomicSlotMigration?: AtomicDialects
+  readonly relay?: boolean
   readonly keep: boolean
   readonly json: boolean
 }
@@ -63,6 +64,7 @@ function addUpOptions(up: Command): Command {
     .addOption(new Option('--engine <engine>', 'which kind of nodes to run (default: "embedded")').choices([...SANDBOX_ENGINES]))
     .addOption(new Option('--node-timeout <ms>', "cluster-node-timeout, or Sentinel's down-after-milliseconds (default: 5000)").argParser(wholeNumber(100, 600_000)))
     .addOption(new Option('--atomic-slot-migration <dialect>', "embedded nodes offer Valkey 9's CLUSTER MIGRATESLOTS, Redis 8.4's CLUSTER MIGRATION, or both (default: \"none\")").choices([...ATOMIC_DIALECTS]))
+    .option('--relay', 'put real servers behind a relay, so that their links can be cut or slowed')
     .option('--tls', 'speak only TLS, with certificates of an authority made for this sandbox')
     .addOption(new Option('--password <password>', 'password of the default user').env('SLOTSCOPE_SANDBOX_PASSWORD'))
     .option('--acl <file>', 'ACL file with the users of every node')
@@ -83,6 +85,7 @@ async function runSandbox(options: UpOptions, io: CliIo): Promise<number> {
     mode: options.mode,
     nodeTimeoutMs: options.nodeTimeout,
     atomicSlotMigration: options.atomicSlotMigration,
+    relay: options.relay,
     tls: options.tls,
     password: options.password,
     acl: options.acl,

@@ -5,6 +5,7 @@ import type { NodeServices } from './node-services.ts'
 import type { AppendDisk } from './ports/append-disk.ts'
 import type { Clock } from './ports/clock.ts'
 import type { Random } from './ports/random.ts'
+import type { Surroundings } from './ports/surroundings.ts'
 import type { DispatchTap } from './tap.ts'
 
 export interface NodeOptions {
@@ -27,6 +28,7 @@ export interface NodeOptions {
   readonly tap?: DispatchTap
   readonly clock?: Clock
   readonly random?: Random
+  readonly surroundings?: Surroundings
   /** Creates the disk for a folder, which must be asked for at each use. By default a real one. */
   readonly disk?: (folder: () => Bytes) => AppendDisk
 }

@@ -109,13 +109,14 @@ export async function openClusterSide(opts: {
     bindHost: bindAddresses(config.get('bind'))[0]?.host ?? '127.0.0.1',
     busPort,
     tls: busTlsOf(node),
+    surroundings: node.surroundings,
     sendBufferLimitBytes: config.memoryBytes('cluster-link-sendbuf-limit'),
     apply: (effect) => {
       if (held !== undefined && WAITS_FOR_DATASET.has(effect.kind)) held.push(effect)
       else carryOut(node, effect, opts.onEvent)
     },
     onFatal: opts.onFatal,
-    soon: (run) => setImmediate(run),
+    soon: (run) => node.surroundings.soon(run),
   })
   await cluster.listen()
   cluster.apply(opened.first)

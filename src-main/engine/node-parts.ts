@@ -48,6 +48,7 @@ import { OrderlyShutdown } from './orderly-shutdown.ts'
 import type { Clock } from './ports/clock.ts'
 import { folderDisk } from './ports/folder-disk.ts'
 import type { Random } from './ports/random.ts'
+import { soundSurroundings, type Surroundings } from './ports/surroundings.ts'
 import { systemClock } from './ports/system-clock.ts'
 import { systemConfigFiles } from './ports/system-config-files.ts'
 import { systemRandom } from './ports/system-random.ts'
@@ -80,6 +81,7 @@ export class NodeParts implements NodeServices {
   readonly datasetClock: DatasetClock
   readonly random: Random
   readonly disk: AppendDisk
+  readonly surroundings: Surroundings
   readonly config: Config
   readonly tls: NodeTls
   readonly databases: readonly Keyspace[]
@@ -130,15 +132,17 @@ export class NodeParts implements NodeServices {
     this.datasetClock = new DatasetClock(this.clock)
     this.random = options.random ?? systemRandom
     this.disk = (options.disk ?? folderDisk)(() => config.get('dir'))
+    this.surroundings = options.surroundings ?? soundSurroundings
     this.runId = this.random.hex(40)
     this.startedAtMs = this.clock.nowMs()
     this.supervisor = options.supervisor
     this.tls = new NodeTls(config, systemConfigFiles())
-    this.slotMigrations = new SlotMigrations(this, this.tls.dialler('tls-cluster'), (run) => setImmediate(run))
+    const dialPeer = this.surroundings.dialler(this.tls.dialler('tls-cluster'))
+    this.slotMigrations = new SlotMigrations(this, dialPeer, this.soon)
     const { specs, catalogue } = commandsOf(config)
     this.commands = new CommandTable(specs, config.renamedCommands, hiddenCommands(config))
     this.acl = new Acl(catalogue, config)
-    this.tracking = new Tracking({ clients: this.clients, commands: this.commands, config, soon: (run) => setImmediate(run) })
+    this.tracking = new Tracking({ clients: this.clients, commands: this.commands, config, soon: this.soon })
     this.outputLimits = new OutputLimits(config, this.clock)
     this.clientPause = new ClientPause(this.clock, (isActive) => this.databases.forEach((db) => void (db.keepsExpired = isActive)))
     this.slowlog = new Slowlog(config)
@@ -148,9 +152,9 @@ export class NodeParts implements NodeServices {
     this.databases = databasesOf(this, this.propagation, this.publishEvent)
     this.notifications = new KeyspaceNotifications(config, this.pubsub, this.databases)
     this.blockedClients = this.makeBlockedClients()
-    this.snapshots = makeSnapshots(config, this.clock)
+    this.snapshots = makeSnapshots(config, this.clock, this.soon)
     this.replication = replicationOf(this, { applyFromPrimary: (dbIndex, args) => this.applyFromPrimary(dbIndex, args) })
-    this.evictor = new Evictor(this, (run) => setImmediate(run))
+    this.evictor = new Evictor(this, this.soon)
     this.persistence = rdbPersistenceOf(this)
     this.appendOnlyFile = appendOnlyFileOf(this, {
       apply: (dbIndex, args) => this.appliedStream.fromDisk(dbIndex, args),
@@ -158,7 +162,7 @@ export class NodeParts implements NodeServices {
     })
     this.startupLoad = startupLoadOf(this, () => life.isDown)
     this.orderlyShutdown = new OrderlyShutdown(this, () => life.end(), options.onStopping)
-    this.migrationTargets = new MigrationTargets(this.clock, this.tls.dialler('tls-cluster'))
+    this.migrationTargets = new MigrationTargets(this.clock, dialPeer)
     this.clientPort = new ClientPort(this, {
       opened: (client) => this.giveContext(client),
       turnStarts: () => this.dispatcher.startTurn(),
@@ -169,7 +173,7 @@ export class NodeParts implements NodeServices {
         this.appendOnlyFile.writer.write()
         this.replication.flush()
       },
-      soon: (run) => setImmediate(run),
+      soon: this.soon,
     })
     this.dispatcher = this.makeDispatcher(undefined)
     this.appliedStream = new AppliedStream({ client: this.clientWithoutPeer(), databases: this.databases, dispatcher: () => this.dispatcher })
@@ -183,6 +187,8 @@ export class NodeParts implements NodeServices {
     // A sentinel has no dataset.
     return !this.config.isSentinel && (this.startupLoad.isRunning || this.replication.isLoading)
   }
+
+  private readonly soon = (run: () => void): void => this.surroundings.soon(run)
 
   memory = (): ReturnType<NodeServices['memory']> => {
     const usage = process.memoryUsage()
@@ -266,7 +272,7 @@ export class NodeParts implements NodeServices {
       databases: this.databases,
       asCommand: (client, serve) => this.dispatcher.executeBlocked(client, serve),
       countError: (message) => this.stats.countError(message),
-      soon: (run) => setImmediate(run),
+      soon: this.soon,
     })
   }
 

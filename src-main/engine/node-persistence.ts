@@ -38,7 +38,7 @@ export function appendOnlyFileOf(node: NodeServices, { apply, onWritten }: FileW
     isInTransaction: () => node.isInTransaction,
     beforeWrite: () => node.debugSwitches.sleepBeforeAofWrite(),
     onFatal: (reason) => node.crash(reason),
-    soon: (run) => setImmediate(run),
+    soon: (run) => node.surroundings.soon(run),
   })
 }
 
@@ -48,6 +48,6 @@ export function startupLoadOf(node: NodeServices, isStopped: () => boolean): Sta
   return new StartupLoad({
     appendOnlyFile, clock, config, databases, persistence, replication, isStopped,
     log: (level, message) => node.log(level, message),
-    soon: (run) => setImmediate(run),
+    soon: (run) => node.surroundings.soon(run),
   })
 }

@@ -32,11 +32,11 @@ export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWi
     onRoleChange: (role) => changeRole(node, role),
     holdWrites: (isHeld) => (isHeld ? node.clientPause.start('write', Infinity, 'failover') : node.clientPause.end('failover')),
     onDatasetReplaced: () => takeReplacedDataset(node),
-    soon: (run) => setImmediate(run),
+    soon: (run) => node.surroundings.soon(run),
     emptyDatabases: () => emptyDatabasesOf(node),
     describeCommand: (request) => node.commands.describe(request),
     nextClientId: () => node.clients.nextId(),
-    connect: node.tls.dialler('tls-replication'),
+    connect: node.surroundings.dialler(node.tls.dialler('tls-replication')),
   })
 }
 

@@ -32,7 +32,7 @@ export function openSentinelSide(node: NodeServices): OpenedSentinel {
     isExecutable: (path) => isExecutable(config, path),
     folder: () => config.get('dir'),
     pubsub: node.pubsub,
-    dial: node.tls.dialler('tls-replication'),
+    dial: node.surroundings.dialler(node.tls.dialler('tls-replication')),
     lookup: async (hostname) => (await lookup(textFromBytes(hostname))).address,
     save: (settings) => config.rewrite(node.disk, config.get('aclfile') === '' ? node.acl.lines() : [], { sentinel: settings }),
     log: (level, message) => node.log(level, message),

@@ -22,6 +22,7 @@ import type { DatasetClock } from './keyspace/dataset-clock.ts'
 import type { Keyspace } from './keyspace/keyspace.ts'
 import type { LogLevel } from './log.ts'
 import type { Clock } from './ports/clock.ts'
+import type { Surroundings } from './ports/surroundings.ts'
 import type { AppendDisk } from './ports/append-disk.ts'
 import type { Random } from './ports/random.ts'
 import type { OrderlyShutdown } from './orderly-shutdown.ts'
@@ -47,6 +48,7 @@ export interface NodeServices {
   readonly datasetClock: DatasetClock
   readonly random: Random
   readonly disk: AppendDisk
+  readonly surroundings: Surroundings
   readonly config: Config
   readonly tls: NodeTls
   /** 16 by default, or one in cluster mode. */

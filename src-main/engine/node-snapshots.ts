@@ -7,8 +7,8 @@ import { Snapshots } from './replication/snapshots.ts'
 import { REDIS_VERSION } from './version.ts'
 
 /** Creates the node's snapshots. They follow the current configuration. */
-export function makeSnapshots(config: Config, clock: Clock): Snapshots {
-  return new Snapshots(undefined, {
+export function makeSnapshots(config: Config, clock: Clock, soon: (run: () => void) => void): Snapshots {
+  return new Snapshots(soon, {
     delay: () => keyDelayOf(config.integer('rdb-key-save-delay')),
     later: (run, delayMs) => void clock.setTimeout(run, delayMs),
     format: () => ({ compresses: config.boolean('rdbcompression'), hasChecksum: config.boolean('rdbchecksum') }),

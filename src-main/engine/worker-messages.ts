@@ -1,8 +1,9 @@
 import type { FoundingMember } from './cluster/admin/command.ts'
+import type { StandingFaults } from './faults/standing-faults.ts'
 import type { LogLevel } from './log.ts'
 import type { RedirectReport } from './redirect-batches.ts'
 
-/** Requests to a worker thread that runs nodes. `key` is the host's name for a node. */
+/** Requests to a worker thread that runs nodes. `key` is a node's client port. */
 export type WorkerRequest =
   /** `argv` is as for redis-server, without a configuration file. `folder` becomes the node's `dir`. */
   | { readonly kind: 'start'; readonly key: string; readonly argv: readonly string[]; readonly folder: string }
@@ -12,6 +13,10 @@ export type WorkerRequest =
   | { readonly kind: 'stop'; readonly key: string }
   /** Stops a node like `kill -9`: drops its connections and saves nothing. */
   | { readonly kind: 'kill'; readonly key: string }
+  /** Freezes a node, or lets it go on. Answered by `done`. */
+  | { readonly kind: 'pause'; readonly key: string; readonly on: boolean }
+  /** These faults stand from now on, also for nodes that start later. Answered by `done`. */
+  | { readonly kind: 'impose'; readonly faults: StandingFaults }
   /** Turns reports about the redirects of this thread's nodes on or off. */
   | { readonly kind: 'observe'; readonly on: boolean }
   /** The last `redirects` report was taken, so the next one can be sent. */
@@ -23,6 +28,8 @@ export type WorkerReport =
   | { readonly kind: 'failed'; readonly key: string; readonly code: string; readonly reason: string }
   /** Answers `found`. `refusal` is the first error of a node that refused, in Redis's words; undefined if all are members. */
   | { readonly kind: 'founded'; readonly refusal: string | undefined }
+  /** The oldest request that waits for this answer has been carried out. */
+  | { readonly kind: 'done' }
   | { readonly kind: 'stopped'; readonly key: string }
   /** The node broke while running and was stopped. The others continue. */
   | { readonly kind: 'crashed'; readonly key: string; readonly reason: string }

@@ -4,7 +4,12 @@ import type { AdminReply } from './cluster/admin/command.ts'
 import type { FoundingMember } from './cluster/admin/command.ts'
 import { ConfigError } from './config/config-error.ts'
 import type { EmbeddedNode } from './embedded-node.ts'
+import { FaultyMachine } from './faults/faulty-machine.ts'
+import { FaultyNetwork } from './faults/faulty-network.ts'
+import { NO_FAULTS, type StandingFaults } from './faults/standing-faults.ts'
 import { startNode } from './node.ts'
+import { systemClock } from './ports/system-clock.ts'
+import { systemRandom } from './ports/system-random.ts'
 import { RedirectBatches } from './redirect-batches.ts'
 import { textFromBytes } from './text.ts'
 import type { WorkerReport, WorkerRequest } from './worker-messages.ts'
@@ -16,6 +21,9 @@ import type { WorkerReport, WorkerRequest } from './worker-messages.ts'
 
 const nodes = new Map<string, EmbeddedNode>()
 const redirects = new RedirectBatches((reports, dropped) => report({ kind: 'redirects', reports, dropped }))
+const network = new FaultyNetwork(systemClock, systemRandom)
+const machines = new Map<string, FaultyMachine>()
+let faults = NO_FAULTS
 let isObserved = false
 
 function report(message: WorkerReport): void {
@@ -24,10 +32,16 @@ function report(message: WorkerReport): void {
 
 async function start(request: Extract<WorkerRequest, { kind: 'start' }>): Promise<void> {
   const { key } = request
+  const machine = new FaultyMachine(Number(key), network)
+  machine.impose(faults)
+  machines.set(key, machine)
   try {
     mkdirSync(request.folder, { recursive: true })
     const node = await startNode({
       argv: [...request.argv, '--dir', request.folder],
+      surroundings: machine,
+      clock: machine.clock,
+      disk: machine.disk,
       log: (level, message) => report({ kind: 'log', key, level, message: textFromBytes(message) }),
       onListening: (node) => void nodes.set(key, node),
       onCrash: (reason) => crashed(key, reason),
@@ -60,15 +74,30 @@ function observe(on: boolean): void {
   if (!on) redirects.stop()
 }
 
+function impose(standing: StandingFaults): void {
+  faults = standing
+  network.impose(standing.links)
+  for (const machine of machines.values()) machine.impose(standing)
+  report({ kind: 'done' })
+}
+
+function pause(key: string, on: boolean): void {
+  if (on) machines.get(key)?.pause.start()
+  else machines.get(key)?.pause.end()
+  report({ kind: 'done' })
+}
+
 async function stop(key: string): Promise<void> {
   const node = nodes.get(key)
   if (node === undefined) return report({ kind: 'stopped', key })
+  machines.get(key)?.pause.end()
   await node.stop()
 }
 
 async function kill(key: string): Promise<void> {
   const node = nodes.get(key)
   nodes.delete(key)
+  machines.get(key)?.pause.drop()
   await node?.kill()
   report({ kind: 'stopped', key })
 }
@@ -76,6 +105,7 @@ async function kill(key: string): Promise<void> {
 function crashed(key: string, reason: string): void {
   const node = nodes.get(key)
   nodes.delete(key)
+  machines.get(key)?.pause.drop()
   void node?.kill()
   report({ kind: 'crashed', key, reason })
 }
@@ -84,6 +114,8 @@ parentPort?.on('message', (request: WorkerRequest) => {
   if (request.kind === 'start') void start(request)
   else if (request.kind === 'found') found(request.members)
   else if (request.kind === 'stop') void stop(request.key).catch((error: unknown) => crashed(request.key, String(error)))
+  else if (request.kind === 'pause') pause(request.key, request.on)
+  else if (request.kind === 'impose') impose(request.faults)
   else if (request.kind === 'observe') observe(request.on)
   else if (request.kind === 'redirects-taken') redirects.taken()
   else void kill(request.key)

@@ -79,16 +79,22 @@ export class ClusterWatch implements RoleKeeper {
     return flags.has('fail') && slotRanges.length === 0 && this.#served.has(nodeId)
   }
 
-  /** Nodes that were removed or cut off know less. So the one that was right before is asked first, and it must still serve slots. */
+  /**
+   * Nodes that were removed or cut off know less. So the one that was right before is asked first, and it must still serve slots. One that
+   * sees only a minority is the last choice.
+   */
   async #ask(): Promise<NodeBeliefs | undefined> {
     const last = this.#connection?.address.port
     const running = this.#board.list.filter(({ status, membership }) => status === 'running' && membership === 'member').map(({ port }) => port)
+    let ofMinority: NodeBeliefs | undefined
     for (const port of running.sort((a, b) => Number(b === last) - Number(a === last))) {
       const beliefs = await this.#beliefsOf(port)
       if (beliefs === undefined || (myselfIn(beliefs)?.slotRanges.length ?? 0) === 0) continue
-      if (this.#onBuilt === undefined || countSlots(beliefs.flatMap(({ slotRanges }) => slotRanges)) === SLOT_COUNT) return beliefs
+      if (this.#onBuilt !== undefined && countSlots(beliefs.flatMap(({ slotRanges }) => slotRanges)) !== SLOT_COUNT) continue
+      if (seesMajority(beliefs)) return beliefs
+      ofMinority ??= beliefs
     }
-    return undefined
+    return ofMinority
   }
 
   /** Undefined if it doesn't answer: it may be paused, or has just ended. */
@@ -105,6 +111,11 @@ export class ClusterWatch implements RoleKeeper {
       return undefined
     }
   }
+}
+
+function seesMajority(beliefs: NodeBeliefs): boolean {
+  const primaries = beliefs.filter(({ slotRanges }) => slotRanges.length > 0)
+  return primaries.filter(({ flags }) => !flags.has('fail') && !flags.has('fail?')).length > primaries.length / 2
 }
 
 /** A node that was reset may have another id than before. Its old line stays for a while, as one that has failed. */

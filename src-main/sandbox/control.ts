@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { listSandboxes } from './data-folder.ts'
-import type { SandboxListing } from './data-folder.ts'
+import type { SandboxDescription, SandboxListing } from './data-folder.ts'
+import type { Fault } from './faults/fault-data.ts'
 import { asRefusal, SandboxRefusal } from './refusal.ts'
 
 /*
@@ -17,13 +18,15 @@ import { asRefusal, SandboxRefusal } from './refusal.ts'
 export const NODE_ACTIONS = ['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove'] as const
 export type NodeAction = (typeof NODE_ACTIONS)[number]
 
-export const CONTROL_VERBS = [...NODE_ACTIONS, 'add-nodes', 'stop'] as const
+export const CONTROL_VERBS = [...NODE_ACTIONS, 'fault', 'add-nodes', 'stop'] as const
 export type ControlVerb = (typeof CONTROL_VERBS)[number]
 
 export interface ControlRequest {
   readonly verb: ControlVerb
   /** For actions on a node: its client port, host:port, or the beginning of its id. */
   readonly node?: string | undefined
+  /** For `fault`: which. */
+  readonly fault?: Fault | undefined
   /** For `add-nodes`: how many. */
   readonly count?: number | undefined
 }
@@ -43,7 +46,8 @@ export interface ControlSocket {
 
 /** Unix socket paths may have 104 bytes on macOS and 108 on Linux (unix(7)), including the closing NUL. */
 const MAX_SOCKET_PATH = 103
-const MAX_LINE_CHARS = 4096
+/** A fault may name every node of a large sandbox. */
+const MAX_LINE_CHARS = 65_536
 const ANSWER_TIMEOUT_MS = 30_000
 
 /** Listens for requests and passes them to `obey`. If `obey` throws, its message becomes the answer. */
@@ -73,9 +77,7 @@ export async function openControl(folder: string, sandboxId: string, obey: Obey)
  * @throws SandboxRefusal NOT_FOUND, NODE_FAILED if it can't be reached, UNSUPPORTED with the sandbox's own words if it refuses
  */
 export async function controlSandbox(name: string, request: ControlRequest, root?: string): Promise<readonly NodeAddress[]> {
-  const found = listSandboxes(root).find((listing) => listing.name === name && listing.pid !== undefined)
-  if (found?.description?.control === undefined) throw new SandboxRefusal('NOT_FOUND', unknownName(name, listSandboxes(root)))
-  const socket = connect(found.description.control)
+  const socket = connect(runningSandbox(name, root).control)
   socket.setTimeout(ANSWER_TIMEOUT_MS, () => socket.destroy(new Error(`it did not answer within ${ANSWER_TIMEOUT_MS} ms`)))
   const failed = new Promise<never>((_resolve, reject) => {
     socket.once('error', (failure) => reject(new SandboxRefusal('NODE_FAILED', `the sandbox "${name}" could not be reached: ${failure.message}`)))
@@ -87,6 +89,13 @@ export async function controlSandbox(name: string, request: ControlRequest, root
   if (reply?.ok === true) return reply.nodes ?? []
   if (reply?.message === NO_REQUEST) throw new SandboxRefusal('UNSUPPORTED', `the sandbox "${name}" runs in another version of Slotscope, which can't do this`)
   throw new SandboxRefusal('UNSUPPORTED', reply?.message ?? `the sandbox "${name}" ended without an answer`)
+}
+
+/** What the sandbox of that name says of itself. @throws SandboxRefusal NOT_FOUND unless it runs and is ready */
+export function runningSandbox(name: string, root?: string): SandboxDescription & { readonly control: string } {
+  const description = listSandboxes(root).find((listing) => listing.name === name && listing.pid !== undefined)?.description
+  if (description?.control === undefined) throw new SandboxRefusal('NOT_FOUND', unknownName(name, listSandboxes(root)))
+  return { ...description, control: description.control }
 }
 
 function unknownName(name: string, all: readonly SandboxListing[]): string {

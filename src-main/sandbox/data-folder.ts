@@ -4,6 +4,8 @@ import { asciiLower, asciiTrim } from '../engine/ascii.ts'
 import { ownMark } from '../engine/ports/living-process.ts'
 import { livingHolder, takeLockFile } from '../engine/ports/lock-file.ts'
 import { appDataFolder } from './app-data.ts'
+import type { StandingFaults } from './faults/fault-data.ts'
+import { hiddenHostOf } from './faults/hidden-address.ts'
 import { HOST } from './host.ts'
 import type { NodeRole } from './modes/mode.ts'
 import type { SandboxModeName } from './modes/modes.ts'
@@ -35,6 +37,9 @@ export interface SandboxDescription {
   readonly keep: boolean
   /** Whether the nodes have append-only files. Those of older versions have snapshots only, and would ignore them if they were told to append. */
   readonly appendOnly?: boolean | undefined
+  readonly relay?: boolean | undefined
+  /** The faults that stand while it runs. Missing until there has been one. */
+  readonly faults?: StandingFaults | undefined
   /** Where the running sandbox takes requests; undefined until it is ready. */
   readonly control?: string | undefined
 }
@@ -104,7 +109,8 @@ export function listSandboxes(root = sandboxesFolder()): SandboxListing[] {
 
 export interface LeftNodeFolder {
   readonly path: string
-  /** The client port of its node. */
+  /** Where its node takes clients, even without a relay. */
+  readonly host: string
   readonly port: number
   readonly isKept: boolean
 }
@@ -113,11 +119,12 @@ export interface LeftNodeFolder {
 export function leftNodeFolders(root = sandboxesFolder()): LeftNodeFolder[] {
   return foldersIn(root).flatMap((entry) => {
     const path = join(root, entry)
-    if (holderOf(path) !== undefined || readDescription(path)?.engine === 'embedded') return []
+    const description = readDescription(path)
+    if (holderOf(path) !== undefined || description?.engine === 'embedded') return []
     const isKept = readKept(path) !== undefined
     return foldersIn(path).flatMap((node) => {
       const port = Number(/^node-(\d+)$/.exec(node)?.[1] ?? 0)
-      return port === 0 ? [] : [{ path: join(path, node), port, isKept }]
+      return port === 0 ? [] : [{ path: join(path, node), host: description?.relay === true ? hiddenHostOf(port) : HOST, port, isKept }]
     })
   })
 }

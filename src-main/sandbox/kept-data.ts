@@ -12,7 +12,8 @@ export function optionsOnKept(options: SandboxOptions, kept: SandboxDescription)
   const names = Object.keys(was) as (keyof typeof was)[]
   // The command that started empty nodes also starts the cluster that they have become.
   const asked = options.mode === kept.firstMode ? { ...options, mode: was.mode } : options
-  if (names.every((name) => asked[name] === undefined || asked[name] === was[name])) return { ...options, ...was }
+  // Servers behind a relay have written their hidden addresses into their files.
+  if (names.every((name) => asked[name] === undefined || asked[name] === was[name])) return { ...options, ...was, relay: options.relay === true || kept.relay }
   const nodes = `${kept.masters} ${kept.masters === 1 ? 'primary' : 'primaries'} with ${kept.replicas} ${kept.replicas === 1 ? 'replica' : 'replicas'} each`
   const where = `mode ${was.mode}, ${was.engine}, from port ${was.port}`
   throw new SandboxRefusal('NAME_TAKEN', `"${kept.name}" has kept data of ${nodes} (${where}); start it so, or take another name`)

@@ -22,8 +22,8 @@ export async function endLeftServers(root?: string): Promise<void> {
   await Promise.all(leftNodeFolders(root).map(endLeftServer))
 }
 
-async function endLeftServer({ path, port, isKept }: LeftNodeFolder): Promise<void> {
-  const connection = await connectIn(path, port).catch(() => undefined)
+async function endLeftServer({ path, host, port, isKept }: LeftNodeFolder): Promise<void> {
+  const connection = await connectIn(path, host, port).catch(() => undefined)
   if (connection === undefined) return
   try {
     if ((await folderOf(connection)) !== bytesFromText(realpathSync(path))) return
@@ -37,8 +37,8 @@ async function endLeftServer({ path, port, isKept }: LeftNodeFolder): Promise<vo
 }
 
 /** Also rejects if the folder has lost its certificates, which must not keep other sandboxes from starting. */
-async function connectIn(path: string, port: number): Promise<NodeConnection> {
-  return connectTo(placeIn(path, port), ANSWER_TIMEOUT_MS)
+async function connectIn(path: string, host: string, port: number): Promise<NodeConnection> {
+  return connectTo({ ...placeIn(path, port), host }, ANSWER_TIMEOUT_MS)
 }
 
 /** The folder in which a server runs. Sentinels have no CONFIG, but they say where their configuration file is. */

@@ -54,20 +54,6 @@ export class NodeBoard {
     return node
   }
 
-  /**
-   * The node named by its client port, by host:port or by at least 4 characters from the beginning of its id.
-   * @throws SandboxRefusal NOT_FOUND if no node or several match
-   */
-  find(words: string): SandboxNode {
-    const found = this.list.filter((node) => words === String(node.port) || words === `${node.host}:${node.port}` || (words.length >= 4 && node.nodeId.startsWith(words)))
-    const [node] = found
-    if (node === undefined || found.length > 1) {
-      const ports = this.list.map(({ port }) => port).join(', ')
-      throw new SandboxRefusal('NOT_FOUND', `${found.length > 1 ? 'several nodes are' : 'no node is'} called "${words}"; its ports are ${ports}`)
-    }
-    return node
-  }
-
   #update(port: number, change: Partial<SandboxNode>): void {
     const node = this.#nodes.get(port)
     if (node === undefined) return
@@ -76,4 +62,18 @@ export class NodeBoard {
     this.#nodes.set(port, changed)
     this.#onChange()
   }
+}
+
+/**
+ * The node named by its client port, by host:port or by at least 4 characters from the beginning of its id.
+ * @throws SandboxRefusal NOT_FOUND if no node or several match
+ */
+export function findNode(nodes: readonly SandboxNode[], words: string): SandboxNode {
+  const found = nodes.filter((node) => words === String(node.port) || words === `${node.host}:${node.port}` || (words.length >= 4 && node.nodeId.startsWith(words)))
+  const [node] = found
+  if (node === undefined || found.length > 1) {
+    const ports = nodes.map(({ port }) => port).join(', ')
+    throw new SandboxRefusal('NOT_FOUND', `${found.length > 1 ? 'several nodes are' : 'no node is'} called "${words}"; its ports are ${ports}`)
+  }
+  return node
 }

@@ -28,6 +28,8 @@ export interface SandboxOptions extends AccessOptions {
   readonly nodeTimeoutMs?: number | undefined
   /** Only for embedded nodes; none when left out. */
   readonly atomicSlotMigration?: AtomicDialects | undefined
+  /** Only for real servers: their connections pass a relay in this process, so that links can be cut or slowed. Kept data remember it. */
+  readonly relay?: boolean | undefined
   /** Worker threads for embedded nodes; when left out, chosen by the number of nodes and cores. */
   readonly threads?: number | undefined
   /** Keep the data when the sandbox stops. A later start under the same name uses it again. */
@@ -43,6 +45,7 @@ export interface SandboxPlan extends ModePlan {
   readonly mode: SandboxModeName
   readonly atomicSlotMigration: AtomicDialects
   readonly threads: number
+  readonly relay: boolean
   readonly keep: boolean
   /** Nodes write down every change at once. Without that, one that is killed would come back empty, and its replicas would copy that. */
   readonly appendOnly: boolean
@@ -54,7 +57,8 @@ export function planOf(options: SandboxOptions, access = OPEN_ACCESS): SandboxPl
   const { engine = 'embedded', mode = 'cluster', chain = false, nodeTimeoutMs = 5_000, atomicSlotMigration = 'none', keep = false } = options
   const { masters = SANDBOX_MODES[mode].masters.usual, replicas = SANDBOX_MODES[mode].replicas.usual } = options
   const threads = options.threads ?? defaultThreadCount(nodeCount({ masters, replicas, mode }))
-  return { masters, replicas, chain, engine, mode, nodeTimeoutMs, atomicSlotMigration, threads, keep, appendOnly: keep, access }
+  const relay = options.relay === true && engine !== 'embedded'
+  return { masters, replicas, chain, engine, mode, nodeTimeoutMs, atomicSlotMigration, threads, relay, keep, appendOnly: keep, access }
 }
 
 export function nodeCount({ masters, replicas, mode }: Pick<SandboxPlan, 'masters' | 'replicas' | 'mode'>): number {

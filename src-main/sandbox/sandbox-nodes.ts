@@ -1,4 +1,4 @@
-import { rmSync, statSync } from 'node:fs'
+import { existsSync, mkdtempSync, renameSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { SendRedirects } from '../engine/redirect-batches.ts'
 import { connectTo } from './connect.ts'
@@ -14,6 +14,8 @@ import { asRefusal } from './refusal.ts'
 
 /** `dbfilename`, which no sandbox changes. */
 const SNAPSHOT = 'dump.rdb'
+/** Where servers of all versions keep keys. */
+const DATA_FILES = [SNAPSHOT, 'appendonlydir', 'appendonly.aof']
 const MAX_PORT_ATTEMPTS = 5
 /** Nodes whose data is kept save it when they stop. */
 const SAVING_TIMEOUT_MS = 60_000
@@ -110,8 +112,25 @@ export class SandboxNodes {
 
   /** Stops the node if it is running, and starts it again on its data. Its files tell it who it was, so it stays the same node. */
   async restart(port: number, savesData: boolean): Promise<void> {
-    const { status } = this.board.at(port)
-    if (status === 'running' || status === 'paused') await this.stop(port, savesData)
+    if (this.#isUp(port)) await this.stop(port, savesData)
+    await this.#startAgain(port)
+  }
+
+  /** The same, but it finds no keys. The files that have them are not deleted but moved to a folder beside them. */
+  async restartEmpty(port: number, savesData: boolean): Promise<void> {
+    if (this.#isUp(port)) await (savesData ? this.stop(port, true) : this.kill(port))
+    const folder = this.folder.nodeFolder(port)
+    const names = DATA_FILES.filter((name) => existsSync(join(folder, name)))
+    const aside = names.length === 0 ? '' : mkdtempSync(join(folder, 'set-aside-'))
+    for (const name of names) renameSync(join(folder, name), join(aside, name))
+    await this.#startAgain(port)
+  }
+
+  #isUp(port: number): boolean {
+    return ['running', 'paused'].includes(this.board.at(port).status)
+  }
+
+  async #startAgain(port: number): Promise<void> {
     this.board.setStatus(port, 'starting')
     try {
       await this.start(port)
@@ -149,6 +168,7 @@ export class SandboxNodes {
   }
 
   async stop(port: number, savesData: boolean): Promise<void> {
+    if (this.board.at(port).status === 'paused') await this.resume(port)
     if (!savesData) await this.#save(port)
     await this.host.stop(port, savesData ? SAVING_TIMEOUT_MS : undefined)
   }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { randomUUID } from 'node:crypto'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { NO_FAULTS } from '../engine/faults/standing-faults.ts'
 import type { SendRedirects } from '../engine/redirect-batches.ts'
 import { prepareAccess } from './access/access.ts'
 import { ClusterWatch } from './cluster-watch.ts'
@@ -8,13 +9,16 @@ import { openControl } from './control.ts'
 import type { ControlRequest, ControlSocket } from './control.ts'
 import { takeDataFolder } from './data-folder.ts'
 import type { DataFolder, SandboxDescription } from './data-folder.ts'
+import { barredFaultsOf } from './faults/barred.ts'
+import type { Fault } from './faults/fault-data.ts'
+import { SandboxFaults } from './faults/sandbox-faults.ts'
 import { addNodes } from './growth.ts'
 import { makeHost } from './hosts/make-host.ts'
 import { optionsOnKept } from './kept-data.ts'
 import { KeptRoles, type RoleKeeper } from './kept-roles.ts'
 import { endLeftServers } from './left-servers.ts'
 import { SANDBOX_MODES } from './modes/modes.ts'
-import { NodeBoard } from './node-board.ts'
+import { findNode, NodeBoard } from './node-board.ts'
 import { checkOptions, planOf } from './options.ts'
 import type { SandboxOptions, SandboxPlan } from './options.ts'
 import { placeOf } from './places.ts'
@@ -35,6 +39,7 @@ export class Sandbox {
   readonly #cancel = new AbortController()
   #folder: DataFolder | undefined
   #nodes: SandboxNodes | undefined
+  #faults: SandboxFaults | undefined
   #control: ControlSocket | undefined
   #roles: RoleKeeper | undefined
   #description: SandboxDescription | undefined
@@ -58,6 +63,8 @@ export class Sandbox {
       status: this.#status,
       reason: this.#reason,
       nodes: this.#board.list,
+      faults: this.#faults?.standing ?? NO_FAULTS,
+      barredFaults: barredFaultsOf(this.#plan),
       readyMs: this.#readyMs,
     }
   }
@@ -98,31 +105,30 @@ export class Sandbox {
     return (this.#stopping ??= this.#stop())
   }
 
-  /** Like kill -9. */
-  async kill(port: number): Promise<void> {
-    await this.#nodesWith(port).kill(port)
+  /** Causes a fault, or heals some. Resolves when it is in place. @throws SandboxRefusal */
+  async inject(fault: Fault): Promise<void> {
+    this.#checkReady()
+    await this.#faults!.inject(fault)
   }
 
-  /** Ends a node as a server ends that is told to. */
-  async shutdown(port: number): Promise<void> {
-    const nodes = this.#nodesWith(port)
-    await this.#roles?.note()
-    await nodes.shutDown(port, this.keepsData)
+  kill(port: number): Promise<void> {
+    return this.inject({ kind: 'kill', ports: [port] })
   }
 
-  async pause(port: number): Promise<void> {
-    await this.#nodesWith(port).pause(port)
+  shutdown(port: number): Promise<void> {
+    return this.inject({ kind: 'shutdown', ports: [port] })
   }
 
-  async resume(port: number): Promise<void> {
-    await this.#nodesWith(port).resume(port)
+  pause(port: number): Promise<void> {
+    return this.inject({ kind: 'pause', ports: [port] })
   }
 
-  /** Stops the node if it is running, and starts it again on its data. Its files tell it who it was, so it stays the same node. */
-  async restart(port: number): Promise<void> {
-    const nodes = this.#nodesWith(port)
-    await this.#roles?.note()
-    await nodes.restart(port, this.keepsData)
+  resume(port: number): Promise<void> {
+    return this.inject({ kind: 'resume', ports: [port] })
+  }
+
+  restart(port: number): Promise<void> {
+    return this.inject({ kind: 'restart', ports: [port] })
   }
 
   /**
@@ -138,9 +144,11 @@ export class Sandbox {
    * @throws SandboxRefusal UNSUPPORTED if it is a member, or has keys that the cluster lacks
    */
   async remove(port: number): Promise<void> {
-    const nodes = this.#nodesWith(port)
+    this.#board.at(port)
+    const nodes = this.#running
     await this.#roles?.note()
     await removeNode(nodes, port)
+    await this.#faults?.forget(port)
   }
 
   /**
@@ -152,9 +160,10 @@ export class Sandbox {
   }
 
   /** Carries out what another process of this user asked for over the control socket. */
-  async #obey({ verb, node = '', count }: ControlRequest): Promise<readonly NodeAddress[] | void> {
+  async #obey({ verb, node = '', count, fault }: ControlRequest): Promise<readonly NodeAddress[] | void> {
     if (verb === 'add-nodes') return this.addNodes(count)
-    return verb === 'stop' ? this.stop() : this[verb](this.#board.find(node).port)
+    if (verb === 'fault') return this.inject(fault!)
+    return verb === 'stop' ? this.stop() : this[verb](findNode(this.#board.list, node).port)
   }
 
   async #bringUp(): Promise<void> {
@@ -167,13 +176,14 @@ export class Sandbox {
     this.#cancel.signal.throwIfAborted()
     const plan = planOf({ ...options, keep: this.#plan.keep || kept !== undefined }, access)
     this.#plan = kept === undefined ? plan : { ...plan, appendOnly: kept.appendOnly ?? false }
-    const host = makeHost(this.#plan.engine, this.#plan.threads, (port, end) => this.#board.setStatus(port, end.status, end.reason))
+    const host = makeHost(this.#plan, (port, end) => this.#board.setStatus(port, end.status, end.reason))
     const nodes = (this.#nodes = new SandboxNodes({ host, folder, board: this.#board, plan: this.#plan }))
+    this.#faults = new SandboxFaults({ nodes, keepsData: () => this.keepsData, noteRoles: async () => this.#roles?.note(), onChange: () => this.#faultsChanged() })
     const start = new SandboxStart(nodes, this.#cancel.signal, (step, done, total) => this.#progress(step, done, total))
     await start.openNodes(options.port)
-    const { engine, mode, masters, replicas, chain, keep, appendOnly } = this.#plan
+    const { engine, mode, masters, replicas, chain, keep, appendOnly, relay } = this.#plan
     const ports = this.#board.list.map(({ port }) => port)
-    this.#describe({ name: folder.name, engine, mode, firstMode: kept?.firstMode ?? mode, masters, replicas, chain, ports, firstPort: options.port ?? ports[0], keep, appendOnly, roles: kept?.roles })
+    this.#describe({ name: folder.name, engine, mode, firstMode: kept?.firstMode ?? mode, masters, replicas, chain, ports, firstPort: options.port ?? ports[0], keep, appendOnly, relay, roles: kept?.roles })
     await start.join()
     this.#isFormed = true
     this.#control = await openControl(folder.path, this.sandboxId, (request) => this.#obey(request))
@@ -189,6 +199,11 @@ export class Sandbox {
     this.#changed()
   }
 
+  #faultsChanged(): void {
+    this.#describe({ faults: this.#faults?.standing })
+    this.#changed()
+  }
+
   #describe(change: Partial<SandboxDescription>): void {
     this.#description = { ...this.#description, ...change } as SandboxDescription
     this.#folder?.describe(this.#description)
@@ -198,6 +213,8 @@ export class Sandbox {
     this.#cancel.abort()
     if (this.#status === 'failed') return
     if (this.keepsData && this.#status === 'ready') {
+      // Nodes can't save on a full disk, and replicas can't catch up over a cut link.
+      await this.#faults?.inject({ kind: 'heal' }).catch(() => undefined)
       await this.#roles?.note()
       await removeIdleNodes(this.#running)
     }
@@ -216,15 +233,13 @@ export class Sandbox {
     this.#folder?.release({ keep: this.keepsData })
   }
 
-  /** @throws SandboxRefusal NOT_FOUND if there is no such node, UNSUPPORTED if the sandbox isn't running */
-  #nodesWith(port: number): SandboxNodes {
-    this.#board.at(port)
-    return this.#running
+  #checkReady(): void {
+    if (this.#status !== 'ready') throw new SandboxRefusal('UNSUPPORTED', `the sandbox is ${this.#status}`)
   }
 
   get #running(): SandboxNodes {
-    if (this.#status !== 'ready' || this.#nodes === undefined) throw new SandboxRefusal('UNSUPPORTED', `the sandbox is ${this.#status}`)
-    return this.#nodes
+    this.#checkReady()
+    return this.#nodes!
   }
 
   #progress(step: SandboxStep, done: number, total: number): void {

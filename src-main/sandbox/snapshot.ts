@@ -1,4 +1,5 @@
 import type { SandboxEngine } from './engines.ts'
+import type { BarredFaults, StandingFaults } from './faults/fault-data.ts'
 import type { NodeRole } from './modes/mode.ts'
 import type { SandboxModeName } from './modes/modes.ts'
 
@@ -30,6 +31,9 @@ export interface SandboxSnapshot {
   readonly status: 'starting' | 'ready' | 'stopping' | 'stopped' | 'failed'
   readonly reason: string | undefined
   readonly nodes: readonly SandboxNode[]
+  readonly faults: StandingFaults
+  /** The faults that it can't have, each with the reason. */
+  readonly barredFaults: BarredFaults
   /** Milliseconds from the call of `start` until the sandbox was ready. */
   readonly readyMs: number | undefined
 }

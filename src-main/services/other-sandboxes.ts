@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { SandboxInfo } from '../contract/model.ts'
+import { NO_FAULTS } from '../engine/faults/standing-faults.ts'
 import { listSandboxes, nodesIn } from '../sandbox/data-folder.ts'
 import type { SandboxDescription, SandboxListing } from '../sandbox/data-folder.ts'
 import { SANDBOX_ENGINES } from '../sandbox/engines.ts'
+import { barredFaultsOf } from '../sandbox/faults/barred.ts'
 
 /** A sandbox that this process does not run: either another process does, or only its data is left. */
 export interface OtherSandbox {
@@ -31,8 +33,8 @@ function infoOf(description: SandboxDescription, isKept: boolean): SandboxInfo {
     status: isKept ? 'stopped' : description.control === undefined ? 'starting' : 'ready',
     reason: undefined,
     nodes: nodesIn(description).map((node) => (isKept ? { ...node, status: 'stopped', reason: undefined } : node)),
-    faults: { links: [], fullDisks: [], clocks: [] },
-    barredFaults: {},
+    faults: isKept ? NO_FAULTS : (description.faults ?? NO_FAULTS),
+    barredFaults: barredFaultsOf(description),
     readyMs: undefined,
     connectionId: undefined,
   }

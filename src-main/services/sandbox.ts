@@ -103,6 +103,11 @@ export class Sandboxes {
     this.#look()
   }
 
+  async inject({ sandboxId, fault }: ValidArgument<'sandbox.fault'>): Promise<void> {
+    await refusing<unknown>(this.find(sandboxId)?.inject(fault) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: 'fault', fault }))
+    this.#look()
+  }
+
   /** Deletes the data of a stopped sandbox. */
   async remove(sandboxId: string): Promise<void> {
     const { name } = otherOf(sandboxId).info
@@ -171,10 +176,13 @@ export function sandboxCalls(sandboxes: Sandboxes): CallTable<'sandbox.list' | '
       await sandboxes.remove(sandboxId)
       return null
     },
-    'sandbox.fault': () => null,
     'sandbox.grow': (request) => sandboxes.grow(request),
     'sandbox.node': async (request) => {
       await sandboxes.actOnNode(request)
+      return null
+    },
+    'sandbox.fault': async (request) => {
+      await sandboxes.inject(request)
       return null
     },
   }
@@ -188,5 +196,5 @@ function otherOf(sandboxId: string): OtherSandbox {
 }
 
 function infoOf({ sandbox, connectionId }: Entry): SandboxInfo {
-  return { ...sandbox.snapshot, faults: { links: [], fullDisks: [], clocks: [] }, barredFaults: {}, origin: 'app', keepsData: sandbox.keepsData, connectionId }
+  return { ...sandbox.snapshot, origin: 'app', keepsData: sandbox.keepsData, connectionId }
 }

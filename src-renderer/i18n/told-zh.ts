@@ -117,7 +117,6 @@ const ACTIONS: readonly Rule[] = [
   [/^node (\d+) is still known to members of the cluster$/, (port) => `集群的成员仍然认识节点 ${port}。`],
   [/^no node of the cluster answers, which could say.*$/, '集群没有节点响应，无法确认是否仍需要该节点。'],
   [/^node (\d+) has (\d+) key\(s\) that the cluster does not have$/, (port, count) => `节点 ${port} 有 ${count} 个键，而集群中没有这些键。`],
-  [/^node (\d+) shares its thread with others.*$/, (port) => `节点 ${port} 与其他节点共用一个线程，无法单独暂停。redis-server 引擎可以。`],
   [/^the sandbox "(.+)" runs in another version of Slotscope.*$/, (name) => `沙箱“${name}”由另一个版本的 Slotscope 运行，不支持此操作。`],
   [/^the first picture is still being taken$/, '仍在首次读取集群状态。'],
   [/^(\d+) terminals are open already; close one first$/, (count) => `已打开 ${count} 个终端，请先关闭一个。`],

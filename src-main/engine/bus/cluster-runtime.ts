@@ -8,6 +8,7 @@ import type { ClusterEnv, ClusterInput } from '../cluster/inputs.ts'
 import type { Cancel, Clock } from '../ports/clock.ts'
 import type { Disk } from '../ports/disk.ts'
 import type { Random } from '../ports/random.ts'
+import type { Surroundings } from '../ports/surroundings.ts'
 import type { Bytes } from '../bytes.ts'
 import { readU16 } from './big-endian.ts'
 import { messageTypeOf } from './decode.ts'
@@ -37,6 +38,7 @@ export interface ClusterRuntimeOptions {
   readonly bindHost: string
   readonly busPort: number
   readonly tls?: BusTls
+  readonly surroundings?: Surroundings
   readonly sendBufferLimitBytes?: number
   /** Applies effects that concern the rest of the node. Called in the order in which the core gave them. */
   readonly apply: (effect: NodeEffect | ObserverEffect) => void
@@ -79,6 +81,7 @@ export class ClusterRuntime {
       bindHost: options.bindHost,
       busPort: options.busPort,
       tls: options.tls,
+      surroundings: options.surroundings,
       sendBufferLimitBytes: options.sendBufferLimitBytes ?? 0,
       monotonicMs: () => options.clock.monotonicMs(),
       onInput: (input) => this.#take(input),

@@ -4,6 +4,7 @@ import type { BusEffect } from '../cluster/effects.ts'
 import type { ClusterInput } from '../cluster/inputs.ts'
 import type { Bytes } from '../bytes.ts'
 import { type Dial, dial } from '../ports/dial.ts'
+import type { Surroundings } from '../ports/surroundings.ts'
 import { TlsGate } from '../ports/tls-gate.ts'
 import { MessageFramer } from './framing.ts'
 import { dialLocal, openLocalPort } from './local-wire.ts'
@@ -26,6 +27,7 @@ export interface BusTls {
 
 export interface BusLinksOptions {
   readonly tls?: BusTls | undefined
+  readonly surroundings?: Surroundings | undefined
   readonly bindHost: string
   readonly busPort: number
   /** How many bytes may wait to be sent on one link before it is closed; 0 for no limit. */
@@ -139,15 +141,16 @@ export class BusLinks {
     if (this.#inboundCount >= MAX_INBOUND_LINKS) return wire.destroy()
     this.#inboundCount++
     const id = --this.#lastInboundId
-    this.#watch(id, wire)
+    this.#watch(id, wire, undefined)
     this.#options.onInput({ kind: 'link-accepted', linkId: id, localIp: wire.localIp, remoteIp: wire.remoteIp })
   }
 
   #dial(id: number, host: string, port: number): void {
-    this.#watch(id, dialLocal(host, port) ?? new SocketWire(this.#options.tls?.dial(host, port) ?? dial({ host, port }), false))
+    this.#watch(id, dialLocal(host, port) ?? new SocketWire(this.#options.tls?.dial(host, port) ?? dial({ host, port }), false), port)
   }
 
-  #watch(id: number, wire: Wire): void {
+  #watch(id: number, bare: Wire, dialledPort: number | undefined): void {
+    const wire = this.#options.surroundings?.wire(bare, dialledPort) ?? bare
     const link: OpenLink = { id, wire, framer: new MessageFramer(), openedMs: this.#options.monotonicMs(), introduced: false }
     this.#links.set(id, link)
     wire.watch({

@@ -188,13 +188,24 @@ export class ClientPort {
     client.decoder.limits = client.isAuthenticated ? this.limits : UNAUTHENTICATED_LIMITS
     this.events.opened(client)
     this.inputs.set(client, input)
-    input.start((chunk) => {
+    const take = (chunk: Buffer): void => {
       this.receive(client, socket, chunk)
       client.decoder.keepRest()
-    })
+    }
+    input.start((chunk) => (this.node.surroundings.isPaused ? this.takeAfterPause(socket, Buffer.from(chunk), take) : take(chunk)))
     socket.on('error', (error) => this.node.log('verbose', `Reading from client ${client.address}: ${error.message}`))
     socket.on('close', () => this.forget(client))
     socket.on('end', () => socket.end())
+  }
+
+  /** What follows this chunk stays with the system, as it does for a process that is stopped. */
+  private takeAfterPause(socket: Socket, chunk: Buffer, take: (chunk: Buffer) => void): void {
+    socket.pause()
+    this.node.surroundings.whenRunning(() => {
+      if (socket.destroyed) return
+      socket.resume()
+      take(chunk)
+    })
   }
 
   private forget(client: Client): void {
@@ -211,6 +222,7 @@ export class ClientPort {
     const socket = this.sockets.get(client)!
     this.flush(client)
     this.inputs.get(client)?.end()
+    this.node.surroundings.handedOver(socket)
     socket.removeAllListeners('error')
     socket.removeAllListeners('end')
     this.forget(client)

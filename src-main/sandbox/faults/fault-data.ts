@@ -1,5 +1,7 @@
 /* What can be done to a sandbox to make its day a bad one, as plain data. Nodes are named by their client ports. */
 
+export type { FaultyLink, StandingFaults } from '../../engine/faults/standing-faults.ts'
+
 /** Something that happens to each of these nodes. */
 export interface NodeFault {
   /** restart-empty: the node starts again as the same node, but without its keys. disk-full: it can write no file until it is healed. */
@@ -39,22 +41,6 @@ export interface Heal {
 
 export type Fault = NodeFault | ClockJump | LinkFault | Heal
 export type FaultKind = Fault['kind']
-
-/** What is wrong with the way from one node to another. The way back has an entry of its own. */
-export interface FaultyLink {
-  readonly from: number
-  readonly to: number
-  readonly isCut: boolean
-  readonly delayMs: number
-  readonly lossPercent: number
-}
-
-/** The faults that last until they are healed. Whether a node runs is part of its own state. */
-export interface StandingFaults {
-  readonly links: readonly FaultyLink[]
-  readonly fullDisks: readonly number[]
-  readonly clocks: readonly { readonly port: number; readonly offsetMs: number }[]
-}
 
 /**
  * Why a sandbox can't have a fault. needs-relay: real servers must have been started with `relay`. embedded-only: only a built-in node's

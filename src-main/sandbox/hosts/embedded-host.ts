@@ -1,5 +1,6 @@
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
+import type { StandingFaults } from '../faults/fault-data.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import { withDeadline } from './deadline.ts'
 import type { NodeEndListener, NodeHost, NodeSpec } from './node-host.ts'
@@ -11,6 +12,7 @@ import { least } from '../../engine/extremes.ts'
 const START_TIMEOUT_MS = 60_000
 const END_TIMEOUT_MS = 5_000
 const FOUND_TIMEOUT_MS = 60_000
+const FAULT_TIMEOUT_MS = 60_000
 
 /** Embedded nodes, spread over `threads` worker threads. */
 export class EmbeddedHost implements NodeHost {
@@ -18,6 +20,7 @@ export class EmbeddedHost implements NodeHost {
   readonly #onEnd: NodeEndListener
   readonly #entry: string
   #isClosed = false
+  #faults: StandingFaults | undefined
   #onRedirects: SendRedirects | undefined
 
   constructor(threads: number, onEnd: NodeEndListener, entry = workerEntry()) {
@@ -53,17 +56,28 @@ export class EmbeddedHost implements NodeHost {
   }
 
   pause(port: number): Promise<void> {
-    return Promise.reject(new SandboxRefusal('UNSUPPORTED', `node ${port} shares its thread with others and cannot be paused alone; the redis-server engine can`))
+    return this.#setPaused(port, true)
   }
 
   resume(port: number): Promise<void> {
-    return this.pause(port)
+    return this.#setPaused(port, false)
+  }
+
+  async impose(faults: StandingFaults): Promise<void> {
+    this.#faults = faults
+    await withDeadline(Promise.all(this.#threads.map((thread) => thread?.impose(faults))), FAULT_TIMEOUT_MS, 'causing the fault')
   }
 
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
     await Promise.all(this.#threads.map((thread) => thread?.terminate()))
+  }
+
+  async #setPaused(port: number, on: boolean): Promise<void> {
+    const thread = this.#threads.find((candidate) => candidate?.has(port))
+    if (thread === undefined) throw new SandboxRefusal('UNSUPPORTED', `node ${port} is not running`)
+    await withDeadline(thread.pause(port, on), FAULT_TIMEOUT_MS, 'causing the fault')
   }
 
   #nodeIdOf(port: number): string {
@@ -88,6 +102,7 @@ export class EmbeddedHost implements NodeHost {
   #openThread(place: number): NodeThread {
     const fresh = new NodeThread(this.#entry, this.#onEnd)
     if (this.#onRedirects !== undefined) fresh.observe(this.#onRedirects)
+    if (this.#faults !== undefined) void fresh.impose(this.#faults)
     return (this.#threads[place] = fresh)
   }
 }

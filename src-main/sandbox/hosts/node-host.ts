@@ -1,5 +1,6 @@
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
+import type { StandingFaults } from '../faults/fault-data.ts'
 
 /** What a host needs to know to run a node. */
 export interface NodeSpec {
@@ -37,6 +38,8 @@ export interface NodeHost {
   /** Freezes the node: its sockets stay open and nothing answers. */
   pause(port: number): Promise<void>
   resume(port: number): Promise<void>
+  /** These faults stand from now on, as far as the host has them (`barredFaultsOf`). Undefined if it has none. */
+  readonly impose?: (faults: StandingFaults) => Promise<void>
   /** Reports which clients the nodes redirect, by client port; `undefined` ends the reports. Undefined if the host can't do this. */
   readonly observe?: (listener: SendRedirects | undefined) => void
   /** Stops every node and frees threads and processes. Idempotent. */

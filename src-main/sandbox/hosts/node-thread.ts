@@ -2,6 +2,7 @@ import { Worker } from 'node:worker_threads'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { WorkerReport, WorkerRequest } from '../../engine/worker-messages.ts'
+import type { StandingFaults } from '../faults/fault-data.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeEndListener, NodeSpec } from './node-host.ts'
 
@@ -19,6 +20,8 @@ export class NodeThread {
   readonly #nodeIds = new Map<number, string>()
   readonly #starting = new Map<number, Waiter>()
   readonly #ending = new Map<number, Waiter>()
+  /** Those who wait for `done`, in the order of their requests. */
+  readonly #asking: Waiter[] = []
   #founding: Waiter | undefined
   #onRedirects: SendRedirects | undefined
   #endedBecause: string | undefined
@@ -70,6 +73,14 @@ export class NodeThread {
     return waiter.promise
   }
 
+  pause(port: number, on: boolean): Promise<void> {
+    return this.#ask({ kind: 'pause', key: String(port), on })
+  }
+
+  impose(faults: StandingFaults): Promise<void> {
+    return this.#ask({ kind: 'impose', faults })
+  }
+
   /** Ends a node, cleanly or like kill -9. */
   end(port: number, how: 'stop' | 'kill'): Promise<void> {
     if (!this.#running.has(port)) return Promise.resolve()
@@ -91,7 +102,17 @@ export class NodeThread {
     this.#worker.postMessage(request)
   }
 
+  /** Resolves when the thread has done it, or has ended. */
+  #ask(request: WorkerRequest): Promise<void> {
+    if (!this.isAlive) return Promise.resolve()
+    const waiter = Promise.withResolvers<void>()
+    this.#asking.push(waiter)
+    this.#send(request)
+    return waiter.promise
+  }
+
   #onReport(report: WorkerReport): void {
+    if (report.kind === 'done') return this.#asking.shift()?.resolve()
     if (report.kind === 'founded') {
       if (report.refusal === undefined) this.#founding?.resolve()
       else this.#founding?.reject(new SandboxRefusal('NODE_FAILED', `a node would not join: ${report.refusal}`))
@@ -132,6 +153,7 @@ export class NodeThread {
 
   #fail(reason: string): void {
     this.#endedBecause ??= reason
+    for (const waiter of this.#asking.splice(0)) waiter.resolve()
     this.#founding?.reject(new SandboxRefusal('NODE_FAILED', this.#endedBecause))
     for (const port of [...this.#starting.keys()]) {
       settle(this.#starting, port)?.reject(new SandboxRefusal('NODE_FAILED', `node ${port} did not start: ${this.#endedBecause}`))

@@ -43,6 +43,7 @@ export class ProcessHost implements NodeHost {
     if (await withDeadline(hasStarted, START_TIMEOUT_MS, `starting node ${spec.port}`)) return
     const unknown = /^>>> '(tls-port|aclfile) /m.exec(server.output)?.[1]
     if (unknown !== undefined) throw new SandboxRefusal('UNSUPPORTED', `${this.#program} has no ${unknown === 'aclfile' ? 'ACL users' : 'TLS'}; use a build that has, or the embedded engine`)
+    if (/^>>> 'bind-source-addr /m.test(server.output)) throw new SandboxRefusal('UNSUPPORTED', `${this.#program} is too old for a relay, which needs Redis 7 or Valkey`)
     const [words = ''] = asciiTrim(server.output).split('\n').slice(-1)
     const code = /Address already in use|EADDRINUSE/.test(server.output) ? 'PORT_IN_USE' : 'NODE_FAILED'
     throw new SandboxRefusal(code, `node ${spec.port} did not start: ${words === '' ? 'it said nothing' : words}`)
