@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import { type Bytes, plain } from '../bytes.ts'
 
 const HIGH_ZERO = '\0\0\0\0'
 
@@ -35,10 +35,17 @@ export function readU64(bytes: Bytes, at: number): bigint {
   return (BigInt(high) << 32n) | BigInt(readU32(bytes, at + 4))
 }
 
+const ZEROS = plain('\0'.repeat(64))
+
+/** `repeat` makes a tree of small strings, which is slow to copy into a message. */
+function zeros(count: number): Bytes {
+  return count <= ZEROS.length ? ZEROS.slice(0, count) : '\0'.repeat(count)
+}
+
 /** `text` cut or padded with NUL bytes to exactly `sizeBytes`. */
 export function padded(text: Bytes, sizeBytes: number): Bytes {
   if (text.length >= sizeBytes) return text.slice(0, sizeBytes)
-  return text + '\0'.repeat(sizeBytes - text.length)
+  return text + zeros(sizeBytes - text.length)
 }
 
 /** The text before the first NUL of a fixed-size field; undefined if the field has no NUL. */

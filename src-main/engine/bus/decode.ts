@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import { type Bytes, detached } from '../bytes.ts'
 import { readTerminated, readU16, readU32, readU64 } from './big-endian.ts'
 import { decodeExtensions, type DecodedExtensions } from './decode-extensions.ts'
 import {
@@ -25,23 +25,15 @@ import {
 } from './message.ts'
 import { isAddress, isNodeId } from './names.ts'
 import { type Rejection, rejection } from './rejection.ts'
+import type { KnownNode } from './shared-names.ts'
 
 /** No cluster ever counts up to a greater epoch. Accepting one would leave no room for the next. */
 const MAX_EPOCH = (1n << 63n) - 1n
 
-/** A node that the reader of a message knows. Its id and address were checked when it was added. */
-export interface KnownNode {
-  readonly id: string
-  readonly ip: string
-}
+/** Recognises the node whose id is the 40 characters at `at`, without cutting them out of the message. */
+export type KnownNodes = (bytes: Bytes, at: number) => KnownNode | undefined
 
-/** Recognises node ids in place, without cutting them out of the message. */
-export interface KnownNodes {
-  /** The node whose id is the 40 characters at `at`. */
-  named(bytes: Bytes, at: number): KnownNode | undefined
-}
-
-const NOBODY: KnownNodes = { named: () => undefined }
+const NOBODY: KnownNodes = () => undefined
 
 export type Decoded = { readonly ok: true; readonly message: BusMessage } | Rejection
 
@@ -77,10 +69,10 @@ function checkFrame(bytes: Bytes): Rejection | undefined {
 }
 
 function decodeHeader(bytes: Bytes, known: KnownNodes): BusHeader | Rejection {
-  const sender = decodeNodeId(bytes, AT.sender, known.named(bytes, AT.sender))
+  const sender = decodeNodeId(bytes, AT.sender, known(bytes, AT.sender))
   if (sender === undefined) return rejection('sender-id', 'the sender has no valid id')
-  const hasPrimary = !bytes.startsWith(NULL_NODE_ID, AT.replicaOf)
-  const primary = hasPrimary ? decodeNodeId(bytes, AT.replicaOf, known.named(bytes, AT.replicaOf)) : undefined
+  const hasPrimary = bytes.slice(AT.replicaOf, AT.replicaOf + NODE_ID_SIZE_BYTES) !== NULL_NODE_ID
+  const primary = hasPrimary ? decodeNodeId(bytes, AT.replicaOf, known(bytes, AT.replicaOf)) : undefined
   if (hasPrimary && primary === undefined) return rejection('primary-id', 'the primary has no valid id')
   const announcedIp = readTerminated(bytes, AT.announcedIp, IP_SIZE_BYTES)
   if (announcedIp === undefined || !isAddress(announcedIp)) return rejection('address', 'announced address')
@@ -163,11 +155,13 @@ function decodeNodeId(bytes: Bytes, at: number, node: KnownNode | undefined): st
 function decodeIp(bytes: Bytes, at: number, node: KnownNode | undefined): string | undefined {
   if (node && bytes.startsWith(node.ip, at) && bytes.charCodeAt(at + node.ip.length) === 0) return node.ip
   const ip = readTerminated(bytes, at, IP_SIZE_BYTES)
-  return ip !== undefined && isAddress(ip) ? ip : undefined
+  if (ip === undefined || !isAddress(ip)) return undefined
+  if (node) node.ip = detached(ip)
+  return ip
 }
 
 function decodeGossipEntry(bytes: Bytes, at: number, known: KnownNodes): GossipEntry | Rejection {
-  const node = known.named(bytes, at)
+  const node = known(bytes, at)
   const nodeId = decodeNodeId(bytes, at, node)
   if (nodeId === undefined) return rejection('node-id', 'a gossip entry has no valid id')
   const ip = decodeIp(bytes, at + 48, node)

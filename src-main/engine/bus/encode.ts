@@ -23,7 +23,7 @@ import {
   type PingExtensions,
 } from './message.ts'
 
-const RESERVED = '\0'.repeat(RESERVED_SIZE_BYTES)
+const RESERVED = padded('', RESERVED_SIZE_BYTES)
 
 /** The bytes of one bus message, including its header. */
 export function encodeMessage(message: BusMessage): Bytes {
@@ -56,7 +56,7 @@ function encodePing(
 ): Bytes {
   const encoded = encodeExtensions(extensions)
   let body = ''
-  for (const entry of gossip) body += encodeGossipEntry(entry)
+  for (const entry of gossip) body = body + entry.nodeId + gossipTimes(entry) + gossipTail(entry)
   for (const one of encoded) body += one
   return framed(type, header, body, { gossip: gossip.length, extensions: encoded.length })
 }
@@ -81,7 +81,7 @@ function framed(
     header.sender +
     header.slots +
     (header.replicaOf ?? NULL_NODE_ID) +
-    paddedIp(header.announcedIp) +
+    padded(header.announcedIp, IP_SIZE_BYTES) +
     u16(counts.extensions) +
     RESERVED +
     u16(header.plainPort) +
@@ -92,33 +92,25 @@ function framed(
   )
 }
 
-function encodeGossipEntry(entry: GossipEntry): Bytes {
-  const { pingSentSeconds: pinged, pongReceivedSeconds: answered, port, busPort, flags, plainPort } = entry
-  return (
-    entry.nodeId +
-    String.fromCharCode(
-      (pinged >>> 24) & 255, (pinged >>> 16) & 255, (pinged >>> 8) & 255, pinged & 255,
-      (answered >>> 24) & 255, (answered >>> 16) & 255, (answered >>> 8) & 255, answered & 255,
-    ) +
-    paddedIp(entry.ip) +
-    String.fromCharCode(
-      (port >>> 8) & 255, port & 255, (busPort >>> 8) & 255, busPort & 255,
-      (flags >>> 8) & 255, flags & 255, (plainPort >>> 8) & 255, plainPort & 255, 0, 0,
-    )
+function gossipTimes({ pingSentSeconds: pinged, pongReceivedSeconds: answered }: GossipEntry): Bytes {
+  return String.fromCharCode(
+    (pinged >>> 24) & 255, (pinged >>> 16) & 255, (pinged >>> 8) & 255, pinged & 255,
+    (answered >>> 24) & 255, (answered >>> 16) & 255, (answered >>> 8) & 255, answered & 255,
   )
 }
 
-/** Padded addresses. A cluster has few addresses, and every heartbeat contains them. */
-const PADDED_IPS = new Map<string, Bytes>()
-const MAX_PADDED_IPS = 4096
+/** The last tail of each node. It seldom changes, and a heartbeat of a large cluster has fifty. */
+const TAILS = new Map<string, Pick<GossipEntry, 'ip' | 'port' | 'busPort' | 'flags' | 'plainPort'> & { readonly bytes: Bytes }>()
+const MAX_TAILS = 4096
 
-function paddedIp(ip: string): Bytes {
-  const known = PADDED_IPS.get(ip)
-  if (known !== undefined) return known
-  const field = padded(ip, IP_SIZE_BYTES)
-  if (PADDED_IPS.size >= MAX_PADDED_IPS) PADDED_IPS.clear()
-  PADDED_IPS.set(ip, field)
-  return field
+/** What follows the times in a gossip entry: address and flags. */
+function gossipTail({ nodeId, ip, port, busPort, flags, plainPort }: GossipEntry): Bytes {
+  const last = TAILS.get(nodeId)
+  if (last?.ip === ip && last.port === port && last.busPort === busPort && last.flags === flags && last.plainPort === plainPort) return last.bytes
+  const bytes = [padded(ip, IP_SIZE_BYTES), u16(port), u16(busPort), u16(flags), u16(plainPort), u16(0)].join('')
+  if (TAILS.size >= MAX_TAILS) TAILS.clear()
+  TAILS.set(nodeId, { ip, port, busPort, flags, plainPort, bytes })
+  return bytes
 }
 
 function encodeExtensions(extensions: PingExtensions): Bytes[] {

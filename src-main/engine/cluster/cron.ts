@@ -4,9 +4,8 @@ import { FLAG_FAIL, FLAG_HANDSHAKE, FLAG_MYSELF, FLAG_NOADDR, FLAG_PFAIL } from 
 import { closeLink, dialNode } from './links.ts'
 import { expireManualFailover, handleManualFailover } from './manual-failover.ts'
 import { removeNode } from './membership.ts'
-import { type ClusterNode, inHandshake, isPrimary, isReplica } from './node.ts'
+import { type ClusterNode, inHandshake, isPrimary, isReplica, prefetch } from './node.ts'
 import { handleReplicaMigration } from './replica-migration.ts'
-import { replicaSpread } from './replica-spread.ts'
 import { replicateFrom } from './roles.ts'
 import { broadcastPong, sendPing } from './send.ts'
 import type { Step } from './step.ts'
@@ -24,6 +23,7 @@ export function runCron(step: Step): void {
   const { state } = step
   state.cronIteration++
   const due = state.supervision.take(step.nowMs, state.nodes)
+  prefetch(due)
   for (const node of due) connect(step, node)
   announceNewcomers(step)
   if (state.cronIteration % RANDOM_PING_EVERY === 0) pingSomebody(step)
@@ -37,7 +37,7 @@ export function runCron(step: Step): void {
   if (isReplica(state.myself)) {
     handleManualFailover(step)
     handleElection(step)
-    handleReplicaMigration(step, replicaSpread(state))
+    handleReplicaMigration(step)
   }
   if (suspected || state.state === 'fail') updateClusterState(step)
 }
@@ -80,8 +80,7 @@ function announceNewcomers(step: Step): void {
 /** Called once a second. Of five random nodes, pings the one that we haven't heard from for the longest time. */
 function pingSomebody(step: Step): void {
   let oldest: ClusterNode | undefined
-  for (let draw = 0; draw < RANDOM_PING_CANDIDATES; draw++) {
-    const node = step.state.nodes.random(step.random)
+  for (const node of step.state.nodes.draw(step.random, RANDOM_PING_CANDIDATES)) {
     if (!node.link || node.pingSentMs !== 0 || node.flags & (FLAG_MYSELF | FLAG_HANDSHAKE)) continue
     if (!oldest || node.pongReceivedMs < oldest.pongReceivedMs) oldest = node
   }

@@ -1,7 +1,8 @@
-import type { Bytes } from '../bytes.ts'
-import { FLAG_HANDSHAKE, FLAG_MYSELF, flagNames } from './flags.ts'
-import { type ClusterNode, isReplica } from './node.ts'
-import { type OwnedRange, ownedRanges, rangeText } from './slot-ranges.ts'
+import { type Bytes, plain } from '../bytes.ts'
+import { FLAG_HANDSHAKE, FLAG_MYSELF } from './flags.ts'
+import { type ClusterNode, isReplica, prefetch } from './node.ts'
+import { lineParts } from './node-line.ts'
+import { ownedRanges, type SlotRange } from './slot-ranges.ts'
 import type { ClusterState } from './state.ts'
 
 /** Which of a node's client ports its line names. */
@@ -16,47 +17,51 @@ export function describeNodes(state: ClusterState, portOf = firstPort): Bytes {
 
 /** The line of one node without the line end, as CLUSTER REPLICAS prints it (clusterGenNodeDescription). */
 export function describeNode(state: ClusterState, node: ClusterNode, portOf = firstPort): Bytes {
-  const ranges = node.slotCount > 0 ? ownedRanges(state.slotOwners).filter(({ owner }) => owner === node) : []
-  return describe(state, node, ranges, portOf)
+  return appendLine('', state, node, rangeFinder(state)(node), portOf)
 }
 
 /** `nodes.conf`: the same lines without nodes in handshake, then the two epochs that must survive a restart. */
 export function renderNodesConf(state: ClusterState): Bytes {
   const vars = `vars currentEpoch ${state.currentEpoch} lastVoteEpoch ${state.lastVoteEpoch}\n`
-  return describeAll(state, FLAG_HANDSHAKE, firstPort) + vars
+  return plain(describeAll(state, FLAG_HANDSHAKE, firstPort) + vars)
 }
 
 function describeAll(state: ClusterState, leaveOut: number, portOf: PortOf): Bytes {
-  const rangesOf = new Map<ClusterNode, OwnedRange<ClusterNode>[]>()
-  for (const range of ownedRanges(state.slotOwners)) {
-    const ranges = rangesOf.get(range.owner)
-    if (ranges) ranges.push(range)
-    else rangesOf.set(range.owner, [range])
-  }
+  const rangesOf = rangeFinder(state)
+  const nodes = [...state.nodes]
+  prefetch(nodes)
   let text = ''
-  for (const node of state.nodes) {
-    if (!(node.flags & leaveOut)) text += `${describe(state, node, rangesOf.get(node) ?? [], portOf)}\n`
-  }
+  for (const node of nodes) if (!(node.flags & leaveOut)) text = `${appendLine(text, state, node, rangesOf(node), portOf)}\n`
   return text
 }
 
-function describe(state: ClusterState, node: ClusterNode, ranges: readonly OwnedRange<ClusterNode>[], portOf: PortOf): Bytes {
-  const hostname = node.hostname === '' ? '' : `,${node.hostname}`
-  const connected = node.link !== undefined || node === state.myself
-  const configEpoch = isReplica(node) && node.replicaOf ? node.replicaOf.configEpoch : node.configEpoch
-  const fields = [
-    node.id,
-    `${node.ip}:${portOf(node)}@${node.busPort}${hostname}`,
-    flagNames(node.flags),
-    node.replicaOf?.id ?? '-',
-    `${node.pingSentMs}`,
-    `${node.pongReceivedMs}`,
-    `${configEpoch}`,
-    connected ? 'connected' : 'disconnected',
-    ...ranges.map(rangeText),
-  ]
-  if (node.flags & FLAG_MYSELF) fields.push(...openSlots(state))
-  return fields.join(' ')
+/** Goes through the slot map at most once, and not at all while the slots of each node are one range. */
+function rangeFinder(state: ClusterState): (node: ClusterNode) => readonly SlotRange[] {
+  let byOwner: Map<ClusterNode, SlotRange[]> | undefined
+  return (node) => {
+    if (node.slotCount === 0) return []
+    if (node.slotCount === node.highestSlot - node.lowestSlot + 1) return [{ start: node.lowestSlot, end: node.highestSlot }]
+    return (byOwner ??= rangesByOwner(state)).get(node) ?? []
+  }
+}
+
+function rangesByOwner(state: ClusterState): Map<ClusterNode, SlotRange[]> {
+  const byOwner = new Map<ClusterNode, SlotRange[]>()
+  for (const { owner, start, end } of ownedRanges(state.slotOwners)) {
+    const ranges = byOwner.get(owner)
+    if (ranges) ranges.push({ start, end })
+    else byOwner.set(owner, [{ start, end }])
+  }
+  return byOwner
+}
+
+function appendLine(text: Bytes, state: ClusterState, node: ClusterNode, ranges: readonly SlotRange[], portOf: PortOf): Bytes {
+  const { id, ip, busPort, hostname, flags, replicaOf } = node
+  const configEpoch = isReplica(node) && replicaOf ? replicaOf.configEpoch : node.configEpoch
+  const isConnected = node.link !== undefined || node === state.myself
+  const { before, after } = lineParts({ id, ip, port: portOf(node), busPort, hostname, flags, primaryId: replicaOf?.id, configEpoch, isConnected, ranges })
+  const longer = `${text}${before}${`${node.pingSentMs} `}${node.pongReceivedMs}${after}`
+  return flags & FLAG_MYSELF ? [longer, ...openSlots(state)].join(' ') : longer
 }
 
 function openSlots(state: ClusterState): string[] {

@@ -10,12 +10,8 @@ const FAIL_UNDO_FACTOR = 2
 
 /** The number of failure reports about `node` that have not expired. */
 export function countFailureReports(step: Step, node: ClusterNode): number {
-  const oldestMs = step.nowMs - step.config.nodeTimeoutMs * REPORT_VALIDITY_FACTOR
-  if (!node.failReports?.size) return 0
-  for (const [reporter, reportedMs] of node.failReports) {
-    if (reportedMs < oldestMs) node.failReports.delete(reporter)
-  }
-  return node.failReports.size
+  node.failReports?.expireBefore(step.nowMs - step.config.nodeTimeoutMs * REPORT_VALIDITY_FACTOR)
+  return node.failReports?.size ?? 0
 }
 
 /** The number of primaries that must agree: a majority of those that own slots. */

@@ -39,6 +39,7 @@ function mayCronSave({ state, nowMs }: Step): boolean {
 
 /** Dials new nodes at once. Redis leaves that to the next cron, which costs up to 100 ms. */
 function dialNewNodes(step: Step): void {
+  if (step.state.undialled.size === 0) return
   for (const node of step.state.undialled) if (!node.link) dialNode(step, node)
   step.state.undialled.clear()
 }

@@ -32,17 +32,20 @@ export function chooseGossip(step: Step, link: ClusterLink): GossipEntry[] {
   const least = step.nowMs - link.createdMs < YOUNG_LINK_MS ? YOUNG_LINK_ENTRIES : 3
   const share = Math.min(Math.floor(state.nodes.size / 10), MOST_ENTRIES) - entries.length
   const wanted = entries.length + Math.min(Math.max(least, share), fresh)
-  for (let tries = (wanted - entries.length) * 3; fresh > 0 && entries.length < wanted && tries > 0; tries--) {
-    const node = state.nodes.random(step.random)
-    if (node === state.myself || node.flags & FLAG_PFAIL) continue
-    if (!worthTelling(node)) {
-      fresh--
-      continue
+  let tries = (wanted - entries.length) * 3
+  while (fresh > 0 && entries.length < wanted && tries > 0) {
+    // A draw brings each limit at most one nearer, so this many are needed in any case.
+    const drawn = state.nodes.draw(step.random, Math.min(fresh, wanted - entries.length, tries))
+    tries -= drawn.length
+    for (const node of drawn) {
+      if (node === state.myself || node.flags & FLAG_PFAIL) continue
+      if (!worthTelling(node)) fresh--
+      else if (node.lastInPingGossip !== state.pingsSent) {
+        node.lastInPingGossip = state.pingsSent
+        entries.push(entryOf(node))
+        fresh--
+      }
     }
-    if (node.lastInPingGossip === state.pingsSent) continue
-    node.lastInPingGossip = state.pingsSent
-    entries.push(entryOf(node))
-    fresh--
   }
   for (const node of state.suspects) if (isReportable(node)) entries.push(entryOf(node))
   return entries

@@ -3,6 +3,7 @@ import type { GossipEntry } from '../bus/message.ts'
 import { sharedName } from '../bus/shared-names.ts'
 import { isBanned } from './blacklist.ts'
 import { countFailureReports, markFailedIfQuorum } from './failure-detection.ts'
+import { FailureReports } from './failure-reports.ts'
 import { FLAG_FAIL, FLAG_NOADDR, FLAG_PFAIL, GOSSIPED_FLAGS } from './flags.ts'
 import { closeLink } from './links.ts'
 import { addNode } from './membership.ts'
@@ -16,11 +17,14 @@ const SUSPECT = FLAG_FAIL | FLAG_PFAIL
 
 /** Applies what a peer tells about other nodes (cluster.c, clusterProcessGossipSection). */
 export function readGossip(step: Step, sender: ClusterNode | undefined, entries: readonly GossipEntry[]): void {
-  for (const entry of entries) {
-    const node = step.state.nodes.get(entry.nodeId)
+  const { nodes } = step.state
+  const known = nodes.getAll(entries.map(({ nodeId }) => nodeId))
+  entries.forEach((entry, at) => {
+    // An earlier entry of the same message may just have introduced the node.
+    const node = known[at] ?? nodes.get(entry.nodeId)
     if (node) hearAboutKnown(step, sender, node, entry)
     else if (sender) discover(step, entry)
-  }
+  })
 }
 
 function hearAboutKnown(step: Step, sender: ClusterNode | undefined, node: ClusterNode, entry: GossipEntry): void {
@@ -33,11 +37,10 @@ function hearAboutKnown(step: Step, sender: ClusterNode | undefined, node: Clust
 
 function hearVerdict(step: Step, sender: ClusterNode, node: ClusterNode, entry: GossipEntry): void {
   if (entry.flags & SUSPECT) {
-    if (!node.failReports?.has(sender)) {
+    node.failReports ??= new FailureReports(step.nowMs)
+    if (node.failReports.add(sender, step.nowMs)) {
       step.log('verbose', `Node ${sender.id} reported node ${node.id} as not reachable.`)
     }
-    node.failReports ??= new Map()
-    node.failReports.set(sender, step.nowMs)
     markFailedIfQuorum(step, node)
     return
   }

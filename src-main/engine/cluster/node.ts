@@ -1,44 +1,97 @@
 import { sharedName } from '../bus/shared-names.ts'
+import type { Census } from './census.ts'
+import type { FailureReports } from './failure-reports.ts'
 import { FLAG_FAIL, FLAG_HANDSHAKE, FLAG_MIGRATE_TO, FLAG_PFAIL, FLAG_PRIMARY, FLAG_REPLICA } from './flags.ts'
 import type { SlotSpan } from './slot-bitmap.ts'
 
+const NO_REPLICAS: readonly ClusterNode[] = []
+
 /** A cluster member as this node sees it (cluster.h, clusterNode). Times are wall-clock milliseconds, 0 for never (`votedMs`: -Infinity). */
-export interface ClusterNode {
+export class ClusterNode {
+  // What gossip reads comes first, so that it lies together in memory.
   id: string
-  readonly createdMs: number
-  flags: number
-  configEpoch: bigint
-  slotCount: number
-  /** If the node has slots, they all lie between `lowestSlot` and `highestSlot`. */
-  lowestSlot: number
-  highestSlot: number
-  /** The node's slots in the format of the wire, cached until one of them changes. */
-  slotSpan: SlotSpan | undefined
-  readonly replicas: ClusterNode[]
-  /** Undefined for a primary, and for a replica whose primary we don't know. */
-  replicaOf: ClusterNode | undefined
-  lastInPingGossip: number
-  pingSentMs: number
-  pongReceivedMs: number
-  dataReceivedMs: number
-  failMs: number
-  votedMs: number
-  orphanedMs: number
-  offset: bigint
-  ip: string
-  hostname: string
-  shardId: string
+  #flags: number
+  pingSentMs = 0
+  pongReceivedMs = 0
+  /** Undefined until the first report. */
+  failReports: FailureReports<ClusterNode> | undefined = undefined
+  lastInPingGossip = 0
+  link: ClusterLink | undefined = undefined
+  ip = ''
   /** The client port of the same kind as the bus: with `tls-cluster`, the TLS port. */
-  port: number
+  port = 0
   /** The client port of the other kind, or 0. See `clientPortOf`. */
-  plainPort: number
-  busPort: number
-  link: ClusterLink | undefined
-  inboundLink: ClusterLink | undefined
-  /** The nodes that report this one as failing, with the time of their last report. Undefined until the first report. */
-  failReports: Map<ClusterNode, number> | undefined
+  plainPort = 0
+  busPort = 0
+
   /** The cron tick at which this node is checked next (`Supervision`). */
-  supervisedAtTick: number
+  supervisedAtTick = 0
+  inboundLink: ClusterLink | undefined = undefined
+  dataReceivedMs = 0
+  configEpoch = 0n
+  offset = 0n
+  #slotCount = 0
+  /** If the node has slots, they all lie between `lowestSlot` and `highestSlot`. */
+  lowestSlot = 0
+  highestSlot = -1
+  /** The node's slots in the format of the wire, cached until one of them changes. */
+  slotSpan: SlotSpan | undefined = undefined
+  /** Undefined for a primary, and for a replica whose primary we don't know. */
+  replicaOf: ClusterNode | undefined = undefined
+  #replicas = NO_REPLICAS
+  hostname = ''
+  shardId = ''
+  readonly createdMs: number
+  failMs = 0
+  votedMs = -Infinity
+  orphanedMs = 0
+  #census: Census | undefined = undefined
+
+  constructor(id: string, flags: number, nowMs: number) {
+    this.id = sharedName(id)
+    this.#flags = flags
+    this.createdMs = nowMs
+  }
+
+  get flags(): number {
+    return this.#flags
+  }
+
+  set flags(flags: number) {
+    if (flags !== this.#flags) this.#change(flags, this.#slotCount, this.#replicas)
+  }
+
+  get slotCount(): number {
+    return this.#slotCount
+  }
+
+  set slotCount(slotCount: number) {
+    this.#change(this.#flags, slotCount, this.#replicas)
+  }
+
+  get replicas(): readonly ClusterNode[] {
+    return this.#replicas
+  }
+
+  set replicas(replicas: readonly ClusterNode[]) {
+    this.#change(this.#flags, this.#slotCount, replicas)
+  }
+
+  /** Has the node counted in `census` from now on, or nowhere. */
+  countIn(census: Census | undefined): void {
+    this.#census?.count(this, -1)
+    this.#census = census
+    this.#census?.count(this, 1)
+  }
+
+  /** The only place that changes what the census depends on, so its counts can't go stale. */
+  #change(flags: number, slotCount: number, replicas: readonly ClusterNode[]): void {
+    this.#census?.count(this, -1)
+    this.#flags = flags
+    this.#slotCount = slotCount
+    this.#replicas = replicas
+    this.#census?.count(this, 1)
+  }
 }
 
 /** One TCP connection of the bus as the core knows it; the socket behind it belongs to the adapter. */
@@ -56,36 +109,20 @@ export interface ClusterLink {
 }
 
 export function createNode(id: string, flags: number, nowMs: number): ClusterNode {
-  return {
-    id: sharedName(id),
-    createdMs: nowMs,
-    flags,
-    configEpoch: 0n,
-    slotCount: 0,
-    lowestSlot: 0,
-    highestSlot: -1,
-    slotSpan: undefined,
-    replicas: [],
-    replicaOf: undefined,
-    lastInPingGossip: 0,
-    pingSentMs: 0,
-    pongReceivedMs: 0,
-    dataReceivedMs: 0,
-    failMs: 0,
-    votedMs: -Infinity,
-    orphanedMs: 0,
-    offset: 0n,
-    ip: '',
-    hostname: '',
-    shardId: '',
-    port: 0,
-    plainPort: 0,
-    busPort: 0,
-    link: undefined,
-    inboundLink: undefined,
-    failReports: undefined,
-    supervisedAtTick: 0,
-  }
+  return new ClusterNode(id, flags, nowMs)
+}
+
+/** Where `prefetch` puts what it reads. The compiler would drop a read whose result is never used. */
+const witness = { sum: 0 }
+
+/**
+ * Has the processor load nodes that are about to be used. Among a thousand, hardly any is in its cache. Code that works on
+ * one node after the other waits for each in turn; in a loop that only reads, the waits overlap.
+ */
+export function prefetch(nodes: readonly (ClusterNode | undefined)[]): void {
+  let sum = 0
+  for (const node of nodes) if (node) sum += node.pingSentMs + node.pongReceivedMs + node.busPort
+  witness.sum = sum
 }
 
 export function isPrimary(node: ClusterNode): boolean {
@@ -115,14 +152,13 @@ export function shardPrimary(node: ClusterNode): ClusterNode | undefined {
 
 export function addReplica(primary: ClusterNode, replica: ClusterNode): void {
   if (primary.replicas.includes(replica)) return
-  primary.replicas.push(replica)
+  primary.replicas = primary.replicas.concat(replica)
   primary.flags |= FLAG_MIGRATE_TO
 }
 
 export function removeReplica(primary: ClusterNode, replica: ClusterNode): void {
-  const at = primary.replicas.indexOf(replica)
-  if (at === -1) return
-  primary.replicas.splice(at, 1)
+  if (!primary.replicas.includes(replica)) return
+  primary.replicas = primary.replicas.filter((other) => other !== replica)
   if (primary.replicas.length === 0) primary.flags &= ~FLAG_MIGRATE_TO
 }
 

@@ -1,7 +1,7 @@
 import { FLAG_MIGRATE_TO } from './flags.ts'
 import { type ClusterNode, countWorkingReplicas, isFailed, isPrimary, isTimedOut } from './node.ts'
 import { followPrimary } from './roles.ts'
-import type { ReplicaSpread } from './replica-spread.ts'
+import { replicaSpread } from './replica-spread.ts'
 import type { Step } from './step.ts'
 
 /** A primary must have been without replicas this long before one moves to it (CLUSTER_SLAVE_MIGRATION_DELAY). */
@@ -12,13 +12,14 @@ const ORPHANED_FOR_MS = 5000
  * the one with the smallest id among the replicas of the primaries that have the most (cluster.c,
  * clusterHandleSlaveMigration).
  */
-export function handleReplicaMigration(step: Step, spread: ReplicaSpread): void {
+export function handleReplicaMigration(step: Step): void {
   const { state, config } = step
   const primary = state.myself.replicaOf
   if (!config.allowReplicaMigration || state.state !== 'ok' || !primary) return
-  if (spread.orphanedPrimaries === 0 || spread.maxReplicas < 2 || spread.ourReplicas !== spread.maxReplicas) return
   const working = primary.replicas.filter((replica) => !isFailed(replica) && !isTimedOut(replica)).length
   if (working <= config.migrationBarrier) return
+  const spread = replicaSpread(state)
+  if (spread.orphanedPrimaries === 0 || spread.maxReplicas < 2 || spread.ourReplicas !== spread.maxReplicas) return
   const target = findOrphan(step)
   if (!target || step.nowMs - target.orphanedMs <= ORPHANED_FOR_MS) return
   if (smallestSpareReplica(step, spread.maxReplicas) !== state.myself) return

@@ -1,8 +1,8 @@
-import type { Bytes } from '../bytes.ts'
+import { type Bytes, plain } from '../bytes.ts'
 import { SLOT_BITMAP_SIZE_BYTES } from '../bus/layout.ts'
 
 /** The bitmap of a node without slots. */
-export const NO_SLOTS: Bytes = '\0'.repeat(SLOT_BITMAP_SIZE_BYTES)
+export const NO_SLOTS: Bytes = plain('\0'.repeat(SLOT_BITMAP_SIZE_BYTES))
 
 /**
  * A wire bitmap without the empty bytes at its start and end. Every node keeps one for every other node. In a cluster
@@ -50,8 +50,13 @@ export function bitmapOf(span: SlotSpan): Bytes {
 
 /** Whether `bitmap` and `span` hold the same slots. */
 export function isBitmapOf(bitmap: Bytes, span: SlotSpan): boolean {
-  if (!bitmap.startsWith(span.bytes, span.at)) return false
-  return NO_SLOTS.startsWith(bitmap.slice(0, span.at)) && NO_SLOTS.endsWith(bitmap.slice(span.at + span.bytes.length))
+  const endAt = span.at + span.bytes.length
+  return bitmap.slice(span.at, endAt) === span.bytes && isEmpty(bitmap.slice(0, span.at)) && isEmpty(bitmap.slice(endAt))
+}
+
+/** `===` compares memory in blocks, where `startsWith` takes one character after the other. */
+function isEmpty(part: Bytes): boolean {
+  return part === NO_SLOTS.slice(0, part.length)
 }
 
 function bitmapByte(has: (slot: number) => boolean, first: number): number {

@@ -1,6 +1,6 @@
 import type { Bytes } from '../bytes.ts'
 import { FLAG_MIGRATE_TO } from './flags.ts'
-import { type ClusterNode, isPrimary, shardPrimary } from './node.ts'
+import { type ClusterNode, shardPrimary } from './node.ts'
 import { bitmapOf, EMPTY_SPAN, isBitmapOf, slotSpan, type SlotSpan } from './slot-bitmap.ts'
 import type { ClusterState } from './state.ts'
 import type { Step } from './step.ts'
@@ -14,7 +14,7 @@ export function assignSlot(state: ClusterState, node: ClusterNode, slot: number)
   node.highestSlot = node.slotCount === 0 ? slot : Math.max(node.highestSlot, slot)
   node.slotSpan = undefined
   node.slotCount++
-  if (node.slotCount === 1 && anyReplicaKnown(state)) node.flags |= FLAG_MIGRATE_TO
+  if (node.slotCount === 1 && state.nodes.census.primariesWithReplicas > 0) node.flags |= FLAG_MIGRATE_TO
   return true
 }
 
@@ -76,9 +76,4 @@ export function isUnclaimed(state: ClusterState, slot: number): boolean {
 export function closeAllSlots(state: ClusterState): void {
   state.migratingTo.clear()
   state.importingFrom.clear()
-}
-
-function anyReplicaKnown(state: ClusterState): boolean {
-  for (const node of state.nodes) if (isPrimary(node) && node.replicas.length > 0) return true
-  return false
 }

@@ -1,4 +1,3 @@
-import { FLAG_FAIL, FLAG_PFAIL } from './flags.ts'
 import { SLOT_COUNT } from '../key-slot.ts'
 import { isPrimary } from './node.ts'
 import type { Step } from './step.ts'
@@ -21,9 +20,10 @@ export function updateClusterState(step: Step): void {
   state.todo.updateState = false
   state.firstStateUpdateMs ??= step.nowMs
   if (mustStayReadOnlyAfterRestart(step)) return
-  const { reachable, allServe } = countPrimaries(step)
-  const covered = !step.config.requireFullCoverage || (allServe && state.assignedSlots === SLOT_COUNT)
-  const majority = reachable >= Math.floor(state.size / 2) + 1
+  const { primariesWithSlots, reachablePrimaries, failedSlotOwners } = state.nodes.census
+  state.size = primariesWithSlots
+  const covered = !step.config.requireFullCoverage || (failedSlotOwners === 0 && state.assignedSlots === SLOT_COUNT)
+  const majority = reachablePrimaries >= Math.floor(state.size / 2) + 1
   if (!majority && state.size > 0) state.amongMinorityMs = step.nowMs
   setState(step, covered && majority ? 'ok' : 'fail')
 }
@@ -32,22 +32,6 @@ function mustStayReadOnlyAfterRestart(step: Step): boolean {
   const { state } = step
   if (!state.startedWithSlots || !isPrimary(state.myself) || state.state === 'ok') return false
   return step.nowMs - (state.firstStateUpdateMs ?? step.nowMs) < WRITABLE_DELAY_MS
-}
-
-/** Sets `size` to the number of primaries with slots. Returns how many of them are reachable, and whether none has failed. */
-function countPrimaries(step: Step): { readonly reachable: number; readonly allServe: boolean } {
-  let size = 0
-  let reachable = 0
-  let allServe = true
-  for (const node of step.state.nodes) {
-    if (node.slotCount === 0) continue
-    if (node.flags & FLAG_FAIL) allServe = false
-    if (!isPrimary(node)) continue
-    size++
-    if (!(node.flags & (FLAG_FAIL | FLAG_PFAIL))) reachable++
-  }
-  step.state.size = size
-  return { reachable, allServe }
 }
 
 function setState(step: Step, next: 'ok' | 'fail'): void {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { FailureReports } from '../../../src-main/engine/cluster/failure-reports.ts'
 import { decodeMessage } from '../../../src-main/engine/bus/decode.ts'
 import { encodeMessage } from '../../../src-main/engine/bus/encode.ts'
 import { MFLAG_FORCEACK } from '../../../src-main/engine/bus/message.ts'
@@ -203,8 +204,8 @@ describe('failure detection', () => {
     const suspect = observer.node(cluster.at(7001).core.myself.id)
     const reporter = observer.node(cluster.at(7002).core.myself.id)
     if (!suspect || !reporter) throw new Error('the nodes know each other')
-    suspect.failReports ??= new Map()
-    suspect.failReports.set(reporter, cluster.nowMs)
+    suspect.failReports ??= new FailureReports(cluster.nowMs)
+    suspect.failReports.add(reporter, cluster.nowMs)
     const at = (nowMs: number): number => observer.failureReports(suspect, { nowMs, random: cluster.at(7000).random })
     expect(at(cluster.nowMs + 2000)).toBe(1)
     expect(at(cluster.nowMs + 2001)).toBe(0)

@@ -1,6 +1,7 @@
 import type { Bytes } from '../../bytes.ts'
 import { decodeMessage, messageTypeOf } from '../../bus/decode.ts'
 import type { BusHeader, BusMessage } from '../../bus/message.ts'
+import { sharedNodeAt } from '../../bus/shared-names.ts'
 import { bindInboundLink, closeLink } from '../links.ts'
 import { type ClusterLink, type ClusterNode, inHandshake } from '../node.ts'
 import type { Step } from '../step.ts'
@@ -16,7 +17,7 @@ import { onUpdate } from './on-update.ts'
 /** Handles one whole message from a link (cluster.c, clusterProcessPacket). An invalid one is counted and dropped. */
 export function receiveMessage(step: Step, link: ClusterLink, bytes: Bytes): void {
   countReceived(step, bytes)
-  const decoded = decodeMessage(bytes, step.state.nodes)
+  const decoded = decodeMessage(bytes, sharedNodeAt)
   if (!decoded.ok) return refuse(step, link, decoded.code, decoded.detail)
   const { message } = decoded
   if (link.inbound && link.node && link.node.id !== message.header.sender) return closeLink(step, link)
