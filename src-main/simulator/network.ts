@@ -25,28 +25,31 @@ type Parcel =
   | { readonly kind: 'data'; readonly bytes: Bytes }
   | { readonly kind: 'fin'; readonly why: 'refused' | 'ended' }
 
-interface End {
+/** One end of a connection, with what it sends to the other. A large cluster has two million, so each is one flat object. */
+class End {
   readonly host: Host
-  life: number
-  linkId: number
-  open: boolean
-  /** While a message has arrived in part. A large cluster has a million ends. */
-  framer: MessageFramer | undefined
-}
-
-interface Flow {
-  readonly connection: Connection
-  readonly side: 0 | 1
-  readyMs: number
-  repeating: boolean
-  held: Parcel[] | undefined
-}
-
-interface Connection {
-  readonly ends: readonly [End, End]
-  readonly flows: readonly [Flow, Flow]
-  connected: boolean
+  readonly peer: End
+  readonly isDialler: boolean
+  life = -1
+  linkId = 0
+  open = false
+  /** While a message has arrived in part. */
+  framer: MessageFramer | undefined = undefined
+  /** When the last parcel from here arrives. The next one can't overtake it. */
+  readyMs = 0
+  repeating = false
+  /** What waits for a cut to end. */
+  held: Parcel[] | undefined = undefined
+  /** What the dialler has sent while the connection is not made yet; undefined once it is. */
   early: Bytes[] | undefined
+
+  /** The end that dials `peer`, or the one that is dialled by it. */
+  constructor(host: Host, peer: Host | End) {
+    this.host = host
+    this.peer = peer instanceof End ? peer : new End(peer, this)
+    this.isDialler = this.peer !== peer
+    this.early = this.isDialler ? [] : undefined
+  }
 }
 
 /** One message in so many arrives in two pieces, so that framing is exercised. */
@@ -68,8 +71,8 @@ export class Network {
   readonly #paths: Paths
   readonly #random: SimRandom
   readonly #hosts = new Map<string, Host>()
-  readonly #links = new Map<Host, Map<number, { connection: Connection; side: 0 | 1 }>>()
-  readonly #held = new Set<Flow>()
+  readonly #links = new Map<Host, Map<number, End>>()
+  readonly #held = new Set<End>()
   readonly #lastSent = new Map<string, Bytes[]>()
   #lastInbound = 0
 
@@ -92,41 +95,37 @@ export class Network {
       this.#timeline.after(1, () => from.deliver(life, { kind: 'link-down', linkId, why: 'refused' }))
       return
     }
-    const connection = connect(from, linkId, peer)
-    this.#linksOf(from).set(linkId, { connection, side: 0 })
-    this.#ship(connection.flows[0], { kind: 'syn' })
+    const end = new End(from, peer)
+    this.#open(end, linkId)
+    this.#ship(end, { kind: 'syn' })
   }
 
   send(from: Host, linkId: number, bytes: Bytes): void {
-    const link = this.#linksOf(from).get(linkId)
-    if (!link || !link.connection.ends[link.side].open) return
-    if (this.duplicating) this.#remember(link.connection, link.side, bytes)
-    if (!link.connection.connected && link.side === 0) (link.connection.early ??= []).push(bytes)
-    else this.#ship(link.connection.flows[link.side], { kind: 'data', bytes })
+    const end = this.#linksOf(from).get(linkId)
+    if (!end?.open) return
+    if (this.duplicating && end.isDialler) this.#remember(end, bytes)
+    if (end.early) end.early.push(bytes)
+    else this.#ship(end, { kind: 'data', bytes })
   }
 
   close(from: Host, linkId: number): void {
-    const link = this.#linksOf(from).get(linkId)
-    if (link) this.#closeEnd(link.connection, link.side, true)
+    const end = this.#linksOf(from).get(linkId)
+    if (end) this.#close(end, true)
   }
 
   /** The process is gone. Its system ends the connections, unless the power went with it. */
   drop(host: Host, silently: boolean): void {
-    for (const { connection, side } of [...this.#linksOf(host).values()]) this.#closeEnd(connection, side, !silently)
+    for (const end of [...this.#linksOf(host).values()]) this.#close(end, !silently)
   }
 
   /** Breaks every connection between two machines: both ends are told. */
   breakBetween(one: Host, other: Host): void {
-    for (const { connection, side } of [...this.#linksOf(one).values()]) {
-      if (connection.ends[side === 0 ? 1 : 0].host === other) this.#break(connection)
-    }
+    for (const end of [...this.#linksOf(one).values()]) if (end.peer.host === other) this.#break(end)
   }
 
   /** Ends connections at `host` only; the other side learns of it when it next sends. */
   halfClose(host: Host, other: Host): void {
-    for (const { connection, side } of [...this.#linksOf(host).values()]) {
-      if (connection.ends[side === 0 ? 1 : 0].host === other) this.#tellDown(connection, side, 'ended')
-    }
+    for (const end of [...this.#linksOf(host).values()]) if (end.peer.host === other) this.#tellDown(end, 'ended')
   }
 
   /** A stranger connects to a bus port and says something. */
@@ -140,158 +139,135 @@ export class Network {
     this.#timeline.after(1, () => host.deliver(life, { kind: 'link-down', linkId, why: 'ended' }))
   }
 
-  #linksOf(host: Host): Map<number, { connection: Connection; side: 0 | 1 }> {
+  #linksOf(host: Host): Map<number, End> {
     const links = this.#links.get(host)
     if (!links) throw new Error(`machine ${host.index} is not on the network`)
     return links
   }
 
-  #ship(flow: Flow, parcel: Parcel): void {
-    const [from, to] = indices(flow)
-    if (flow.held || !this.#paths.open(from, to)) {
-      flow.held ??= []
-      flow.held.push(parcel)
-      this.#held.add(flow)
+  #ship(from: End, parcel: Parcel): void {
+    if (from.held || !this.#paths.open(from.host.index, from.peer.host.index)) {
+      from.held ??= []
+      from.held.push(parcel)
+      this.#held.add(from)
       return
     }
-    this.#schedule(flow, parcel)
+    this.#schedule(from, parcel)
   }
 
-  #schedule(flow: Flow, parcel: Parcel): void {
-    const [from, to] = indices(flow)
-    flow.readyMs = Math.max(flow.readyMs, this.#timeline.nowMs + this.#paths.delayMs(from, to))
-    this.#timeline.at(flow.readyMs, () => this.#arrive(flow, parcel))
+  #schedule(from: End, parcel: Parcel): void {
+    from.readyMs = Math.max(from.readyMs, this.#timeline.nowMs + this.#paths.delayMs(from.host.index, from.peer.host.index))
+    this.#timeline.at(from.readyMs, () => this.#arrive(from, parcel))
   }
 
   #releaseHeld(): void {
-    for (const flow of [...this.#held]) {
-      if (!this.#paths.open(...indices(flow))) continue
-      this.#held.delete(flow)
-      const held = flow.held ?? []
-      flow.held = undefined
-      for (const parcel of held) this.#schedule(flow, parcel)
+    for (const from of [...this.#held]) {
+      if (!this.#paths.open(from.host.index, from.peer.host.index)) continue
+      this.#held.delete(from)
+      const held = from.held ?? []
+      from.held = undefined
+      for (const parcel of held) this.#schedule(from, parcel)
     }
   }
 
   /** A dark machine acknowledges nothing: the sender's system tries again, at growing intervals. */
-  #repeatLater(flow: Flow, parcel: Parcel, waitMs: number): void {
-    const { connection } = flow
+  #repeatLater(from: End, parcel: Parcel, waitMs: number): void {
     this.#timeline.after(waitMs, () => {
-      if (!connection.ends[flow.side].open) return
-      if (connection.ends[flow.side === 0 ? 1 : 0].host.powered) this.#ship(flow, parcel)
-      else this.#repeatLater(flow, parcel, waitMs * 2)
+      if (!from.open) return
+      if (from.peer.host.powered) this.#ship(from, parcel)
+      else this.#repeatLater(from, parcel, waitMs * 2)
     })
   }
 
-  #arrive(flow: Flow, parcel: Parcel): void {
-    const { connection } = flow
-    if (!connection.ends[flow.side === 0 ? 1 : 0].host.powered) {
-      if (flow.repeating) return
-      flow.repeating = true
-      return this.#repeatLater(flow, parcel, RETRANSMISSION_MS)
+  #arrive(from: End, parcel: Parcel): void {
+    const to = from.peer
+    if (!to.host.powered) {
+      if (from.repeating) return
+      from.repeating = true
+      return this.#repeatLater(from, parcel, RETRANSMISSION_MS)
     }
-    flow.repeating = false
-    const side = flow.side === 0 ? 1 : 0
+    from.repeating = false
     switch (parcel.kind) {
       case 'syn':
-        return this.#accept(connection)
+        return this.#accept(to)
       case 'syn-ack':
-        return this.#established(connection)
+        return this.#established(to)
       case 'data':
-        return this.#receive(connection, side, parcel.bytes)
+        return this.#receive(to, parcel.bytes)
       case 'fin':
-        return this.#tellDown(connection, side, parcel.why)
+        return this.#tellDown(to, parcel.why)
     }
   }
 
-  #accept(connection: Connection): void {
-    const end = connection.ends[1]
-    const { host } = end
-    if (!host.running) return this.#ship(connection.flows[1], { kind: 'fin', why: 'refused' })
-    end.life = host.life
-    end.linkId = --this.#lastInbound
+  #open(end: End, linkId: number): void {
+    end.life = end.host.life
+    end.linkId = linkId
     end.open = true
-    this.#linksOf(host).set(end.linkId, { connection, side: 1 })
-    const remoteIp = connection.ends[0].host.ip
-    host.deliver(end.life, { kind: 'link-accepted', linkId: end.linkId, localIp: host.ip, remoteIp })
-    this.#ship(connection.flows[1], { kind: 'syn-ack' })
+    this.#linksOf(end.host).set(linkId, end)
   }
 
-  #established(connection: Connection): void {
-    const end = connection.ends[0]
-    if (!end.open) return this.#ship(connection.flows[0], { kind: 'fin', why: 'ended' })
-    connection.connected = true
-    if (this.duplicating) this.#repeat(connection)
-    const early = connection.early ?? []
-    connection.early = undefined
-    for (const bytes of early) this.#ship(connection.flows[0], { kind: 'data', bytes })
+  #accept(end: End): void {
+    const { host } = end
+    if (!host.running) return this.#ship(end, { kind: 'fin', why: 'refused' })
+    this.#open(end, --this.#lastInbound)
+    host.deliver(end.life, { kind: 'link-accepted', linkId: end.linkId, localIp: host.ip, remoteIp: end.peer.host.ip })
+    this.#ship(end, { kind: 'syn-ack' })
+  }
+
+  #established(end: End): void {
+    if (!end.open) return this.#ship(end, { kind: 'fin', why: 'ended' })
+    if (this.duplicating) this.#repeat(end)
+    const early = end.early ?? []
+    end.early = undefined
+    for (const bytes of early) this.#ship(end, { kind: 'data', bytes })
     end.host.deliver(end.life, { kind: 'link-up', linkId: end.linkId, localIp: end.host.ip })
   }
 
-  #receive(connection: Connection, side: 0 | 1, bytes: Bytes): void {
-    const end = connection.ends[side]
-    if (!end.open) {
-      return this.#ship(connection.flows[side], { kind: 'fin', why: 'ended' })
-    }
-    if (this.lossRate > 0 && this.#random.chance(this.lossRate)) return this.#break(connection)
+  #receive(end: End, bytes: Bytes): void {
+    if (!end.open) return this.#ship(end, { kind: 'fin', why: 'ended' })
+    if (this.lossRate > 0 && this.#random.chance(this.lossRate)) return this.#break(end)
     if (this.#random.below(SPLIT_ONE_IN) !== 0) return push(end, bytes, true)
     const cut = 1 + this.#random.below(bytes.length - 1)
     push(end, bytes.slice(0, cut), false)
     push(end, bytes.slice(cut), false)
   }
 
-  #break(connection: Connection): void {
-    for (const side of [0, 1] as const) {
-      connection.flows[side].held = undefined
-      this.#tellDown(connection, side, 'ended')
+  #break(either: End): void {
+    const dialler = either.isDialler ? either : either.peer
+    for (const end of [dialler, dialler.peer]) {
+      end.held = undefined
+      this.#tellDown(end, 'ended')
     }
   }
 
-  #tellDown(connection: Connection, side: 0 | 1, why: 'refused' | 'ended'): void {
-    const end = connection.ends[side]
+  #tellDown(end: End, why: 'refused' | 'ended'): void {
     if (!end.open) return
-    this.#closeEnd(connection, side, false)
+    this.#close(end, false)
     end.host.deliver(end.life, { kind: 'link-down', linkId: end.linkId, why })
   }
 
-  #closeEnd(connection: Connection, side: 0 | 1, telling: boolean): void {
-    const end = connection.ends[side]
+  #close(end: End, telling: boolean): void {
     if (!end.open) return
     end.open = false
     this.#linksOf(end.host).delete(end.linkId)
-    if (telling) this.#ship(connection.flows[side], { kind: 'fin', why: 'ended' })
+    if (telling) this.#ship(end, { kind: 'fin', why: 'ended' })
   }
 
-  #remember(connection: Connection, side: 0 | 1, bytes: Bytes): void {
-    if (side === 1) return
-    const key = connection.ends.map((end) => end.host.index).join('>')
-    const kept = this.#lastSent.get(key) ?? []
+  #remember(dialler: End, bytes: Bytes): void {
+    const kept = this.#lastSent.get(routeOf(dialler)) ?? []
     kept.push(bytes)
     if (kept.length > KEPT_FOR_DUPLICATION) kept.shift()
-    this.#lastSent.set(key, kept)
+    this.#lastSent.set(routeOf(dialler), kept)
   }
 
-  #repeat(connection: Connection): void {
-    const key = connection.ends.map((end) => end.host.index).join('>')
-    for (const bytes of this.#lastSent.get(key) ?? []) this.#ship(connection.flows[0], { kind: 'data', bytes })
-    this.#lastSent.delete(key)
+  #repeat(dialler: End): void {
+    for (const bytes of this.#lastSent.get(routeOf(dialler)) ?? []) this.#ship(dialler, { kind: 'data', bytes })
+    this.#lastSent.delete(routeOf(dialler))
   }
 }
 
-function connect(from: Host, linkId: number, peer: Host): Connection {
-  const ends: [End, End] = [
-    { host: from, life: from.life, linkId, open: true, framer: undefined },
-    { host: peer, life: -1, linkId: 0, open: false, framer: undefined },
-  ]
-  const flows: Flow[] = []
-  const connection: Connection = { ends, flows: flows as unknown as [Flow, Flow], connected: false, early: undefined }
-  flows.push({ connection, side: 0, readyMs: 0, repeating: false, held: undefined }, { connection, side: 1, readyMs: 0, repeating: false, held: undefined })
-  return connection
-}
-
-function indices(flow: Flow): [number, number] {
-  const { ends } = flow.connection
-  return flow.side === 0 ? [ends[0].host.index, ends[1].host.index] : [ends[1].host.index, ends[0].host.index]
+function routeOf(end: End): string {
+  return `${end.host.index}>${end.peer.host.index}`
 }
 
 /** Whole messages are handed on as they come; only what is cut in two needs to be put together. */
