@@ -9,6 +9,7 @@ const SUBCOMMANDS: ReadonlyMap<string, () => Promise<CliCommand>> = new Map<stri
   ['node', async () => (await import('./node.ts')).nodeCommand],
   ['sentinel', async () => (await import('./sentinel.ts')).sentinelCommand],
   ['sandbox', async () => (await import('./sandbox.ts')).sandboxCommand],
+  ['drill', async () => (await import('./drill.ts')).drillCommand],
   ['web', async () => (await import('./web.ts')).webCommand],
   ['trib', async () => (await import('./trib.ts')).tribCommand],
   ['slot', async () => (await import('./slot.ts')).slotCommand],

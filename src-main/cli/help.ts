@@ -12,6 +12,7 @@ export const SUBCOMMAND_HELP: ReadonlyMap<string, SubcommandHelp> = new Map([
   ['node', { usage: 'node [redis.conf] [--port N --cluster-enabled yes ...]', summary: 'run one embedded node, with the arguments of redis-server' }],
   ['sentinel', { usage: 'sentinel sentinel.conf [--port N ...]', summary: 'watch primaries and replace those that fail, like redis-sentinel' }],
   ['sandbox', { usage: 'sandbox up [--masters 3 --replicas 1 --port 7000 ...]', summary: 'start a whole cluster on this machine' }],
+  ['drill', { usage: 'drill run NAME|FILE | stopwatch | write-loss | resharding', summary: 'rehearse a bad day on a cluster of its own, and measure it' }],
   ['trib', { usage: 'trib create|check|info|... [host:port ...]', summary: 'create, check and manage a cluster, like redis-trib' }],
   ['cli', { usage: 'cli [-c] [-h HOST] [-p PORT] [--trace] [command ...]', summary: 'work like redis-cli: at a prompt, with one command or from a pipe' }],
   ['slot', { usage: 'slot KEY... [-h HOST -p PORT] [--json]', summary: 'show the hash slot, hash tag and owner of keys' }],

@@ -15,7 +15,7 @@ import { connectionCalls } from './connection.ts'
 import { Connections } from './connections.ts'
 import { deployCalls } from './deploy.ts'
 import { dispatch } from './dispatch.ts'
-import { drillCalls } from './drills.ts'
+import { drillCalls, Rehearsals } from './drills.ts'
 import { EventOutbox } from './event-outbox.ts'
 import { gossipCalls, GossipWatches } from './gossip.ts'
 import { LabBenches, labCalls } from './lab.ts'
@@ -64,6 +64,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   const changes = new Changes(connections, broadcast, journalPlace(process.env))
   const clientRedirects = new ClientRedirects(connections, sandboxes)
   const gossip = new GossipWatches(connections, sandboxes)
+  const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
   const table: CallTable = {
     ...appCalls({ version, shell }),
@@ -82,7 +83,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...partitionCalls(connections, keySets),
     ...proxyCalls(new Proxies(connections)),
     ...deployCalls(connections),
-    ...drillCalls(),
+    ...drillCalls(rehearsals),
     ...gossipCalls(gossip),
   }
 
@@ -107,11 +108,12 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   }
 
   const parts = { connections, sandboxes, terminals, changes }
-  return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts) }
+  return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts, rehearsals) }
 }
 
-async function closeAll({ connections, sandboxes, terminals, changes }: Parameters<typeof workUnderWay>[0]): Promise<void> {
+async function closeAll({ connections, sandboxes, terminals, changes }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {
   terminals.closeAll()
+  await rehearsals.close()
   await changes.close()
   await sandboxes.close()
   await connections.closeAll()

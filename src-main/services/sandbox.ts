@@ -28,6 +28,7 @@ export class Sandboxes {
   readonly #emit: Emit
   readonly #connections: Connections
   readonly #timer: NodeJS.Timeout
+  readonly #listeners: (() => void)[] = []
   /** The list that the pages have, as JSON. */
   #told = ''
 
@@ -47,6 +48,10 @@ export class Sandboxes {
   /** Those that this app runs. */
   get own(): { readonly name: string; readonly keepsData: boolean }[] {
     return [...this.#entries.values()].map(({ sandbox }) => ({ name: sandbox.snapshot.name, keepsData: sandbox.keepsData }))
+  }
+
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener)
   }
 
   /** The sandbox with this id, if this app runs it. */
@@ -158,6 +163,7 @@ export class Sandboxes {
     const sandboxes = this.list
     this.#told = JSON.stringify(sandboxes)
     this.#emit('sandbox.changed', { sandboxes })
+    for (const listener of this.#listeners) listener()
   }
 }
 
