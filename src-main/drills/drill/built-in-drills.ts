@@ -45,13 +45,12 @@ steps:
     to: B
     slots: 1000
   - say:
-      en: Kill {A} while its slots are moving.
-      zh: 在 {A} 的槽迁移途中杀掉它。
+      en: Kill {A} while its slots are moving. {B} may then refuse all commands, because it still takes {A} for the owner of the slots that it is importing.
+      zh: 在 {A} 的槽迁移途中杀掉它。之后 {B} 可能拒绝所有命令，因为它仍把 {A} 当作正在导入的那些槽的所有者。
     do: kill
     nodes: A
     expect:
       - { that: primary, node: A1, within: 10s }
-      - { that: serves, within: 10s }
   - say:
       en: Start {A} again. It becomes a replica of {A1}.
       zh: 重新启动 {A}。它会成为 {A1} 的副本。
@@ -64,6 +63,7 @@ steps:
       zh: 完成重新分片。它按照日志继续，源节点换成 {A1}。
     do: finish-reshard
     expect:
+      - { that: serves, within: 60s }
       - { that: healthy, within: 60s }
       - { that: lost-writes, atMost: 10 }
 `
