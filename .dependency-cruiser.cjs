@@ -12,6 +12,8 @@ module.exports = {
     { name: 'ways-take-only-words-from-engine', severity: 'error', from: { path: '^src-main/(proxy|deploy|partition)/' }, to: { path: room('engine'), pathNot: '^src-main/engine/(resp/|ascii|bytes|extremes|text|key-slot|client/direct-input)', dependencyTypesNot: ['type-only'] } },
     { name: 'trib-below-shells', severity: 'error', from: { path: '^src-main/(trib|explorer|terminal|sandbox|proxy|deploy|partition|gossip)/' }, to: { path: '^src-main/(services|contract|web|desktop|cli)/' } },
     { name: 'simulator-knows-only-the-engine', severity: 'error', from: { path: room('simulator') }, to: { pathNot: '^src-main/(simulator|engine)/' } },
+    { name: 'only-gossip-plays-the-simulator', severity: 'error', from: { path: '^src-', pathNot: '^src-main/(simulator|gossip)/' }, to: { path: room('simulator') } },
+    { name: 'gossip-knows-nodes-and-sandboxes', severity: 'error', from: { path: room('gossip') }, to: { path: '^src-main/', pathNot: '^src-main/(gossip|simulator|engine|sandbox)/' } },
     { name: 'explorer-below-terminal', severity: 'error', from: { path: room('explorer') }, to: { path: '^src-main/(terminal|sandbox|trib|proxy|deploy|partition)/' } },
     { name: 'renderer-knows-only-the-contract', severity: 'error', from: { path: '^src-renderer/' }, to: { path: '^src-main/', pathNot: '^src-main/contract/' } },
     { name: 'contract-is-types', severity: 'error', from: { path: room('contract') }, to: { path: '^src-main/', pathNot: room('contract'), dependencyTypesNot: ['type-only'] } },

@@ -68,7 +68,8 @@ export default ts.config(
   { files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js'], rules: { 'max-lines-per-function': ['error', { max: 60, IIFEs: true }] } },
   { files: ['src-main/engine/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },
   {
-    files: ['src-main/engine/cluster/**/*.ts', 'src-main/trib/plan/**/*.ts', 'src-main/engine/sentinel/core/**/*.ts', 'src-main/simulator/**/*.ts'],
+    files: ['src-main/engine/cluster/**/*.ts', 'src-main/trib/plan/**/*.ts', 'src-main/engine/sentinel/core/**/*.ts', 'src-main/simulator/**/*.ts', 'src-main/gossip/**/*.ts'],
+    ignores: ['src-main/gossip/playback-thread.ts'],
     rules: { 'no-restricted-globals': ['error', ...impure], 'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Take chance from the injected random source.' }] },
   },
   {

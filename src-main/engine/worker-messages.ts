@@ -1,3 +1,4 @@
+import type { BusMember, BusReport } from './bus/bus-report.ts'
 import type { FoundingMember } from './cluster/admin/command.ts'
 import type { StandingFaults } from './faults/standing-faults.ts'
 import type { LogLevel } from './log.ts'
@@ -21,6 +22,10 @@ export type WorkerRequest =
   | { readonly kind: 'observe'; readonly on: boolean }
   /** The last `redirects` report was taken, so the next one can be sent. */
   | { readonly kind: 'redirects-taken' }
+  /** Turns reports about what this thread's nodes hear on the cluster bus on or off. */
+  | { readonly kind: 'watch-bus'; readonly on: boolean }
+  /** The last `bus` report was taken, so the next one can be sent. */
+  | { readonly kind: 'bus-taken' }
 
 export type WorkerReport =
   | { readonly kind: 'started'; readonly key: string; readonly port: number; readonly busPort: number | undefined; readonly nodeId: string | undefined }
@@ -34,4 +39,5 @@ export type WorkerReport =
   /** The node broke while running and was stopped. The others continue. */
   | { readonly kind: 'crashed'; readonly key: string; readonly reason: string }
   | { readonly kind: 'redirects'; readonly reports: readonly RedirectReport[]; readonly dropped: number }
+  | { readonly kind: 'bus'; readonly heard: BusReport; readonly members: ReadonlyMap<number, BusMember> }
   | { readonly kind: 'log'; readonly key: string; readonly level: LogLevel; readonly message: string }

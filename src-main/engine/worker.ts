@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs'
 import { parentPort } from 'node:worker_threads'
+import { BusBatches } from './bus-batches.ts'
 import type { AdminReply } from './cluster/admin/command.ts'
 import type { FoundingMember } from './cluster/admin/command.ts'
 import { ConfigError } from './config/config-error.ts'
@@ -21,10 +22,12 @@ import type { WorkerReport, WorkerRequest } from './worker-messages.ts'
 
 const nodes = new Map<string, EmbeddedNode>()
 const redirects = new RedirectBatches((reports, dropped) => report({ kind: 'redirects', reports, dropped }))
+const bus = new BusBatches((heard, members) => report({ kind: 'bus', heard, members }))
 const network = new FaultyNetwork(systemClock, systemRandom)
 const machines = new Map<string, FaultyMachine>()
 let faults = NO_FAULTS
 let isObserved = false
+let isBusWatched = false
 
 function report(message: WorkerReport): void {
   parentPort!.postMessage(message)
@@ -43,7 +46,10 @@ async function start(request: Extract<WorkerRequest, { kind: 'start' }>): Promis
       clock: machine.clock,
       disk: machine.disk,
       log: (level, message) => report({ kind: 'log', key, level, message: textFromBytes(message) }),
-      onListening: (node) => void nodes.set(key, node),
+      onListening: (node) => {
+        nodes.set(key, node)
+        tapBus(key, node)
+      },
       onCrash: (reason) => crashed(key, reason),
       onShutdown: () => {
         nodes.delete(key)
@@ -72,6 +78,16 @@ function observe(on: boolean): void {
   isObserved = on
   for (const [key, node] of nodes) node.observe(on ? redirects.tapFor(key) : undefined)
   if (!on) redirects.stop()
+}
+
+function watchBus(on: boolean): void {
+  isBusWatched = on
+  for (const [key, node] of nodes) tapBus(key, node)
+  if (!on) bus.stop()
+}
+
+function tapBus(key: string, node: EmbeddedNode): void {
+  node.services.cluster?.watch(isBusWatched ? bus.tapFor(Number(key)) : undefined)
 }
 
 function impose(standing: StandingFaults): void {
@@ -118,6 +134,8 @@ parentPort?.on('message', (request: WorkerRequest) => {
   else if (request.kind === 'impose') impose(request.faults)
   else if (request.kind === 'observe') observe(request.on)
   else if (request.kind === 'redirects-taken') redirects.taken()
+  else if (request.kind === 'watch-bus') watchBus(request.on)
+  else if (request.kind === 'bus-taken') bus.taken()
   else void kill(request.key)
 })
 

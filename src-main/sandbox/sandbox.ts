@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { randomUUID } from 'node:crypto'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { NO_FAULTS } from '../engine/faults/standing-faults.ts'
+import type { SendBusReport } from '../engine/bus-batches.ts'
 import type { SendRedirects } from '../engine/redirect-batches.ts'
 import { prepareAccess } from './access/access.ts'
 import { ClusterWatch } from './cluster-watch.ts'
@@ -157,6 +158,11 @@ export class Sandbox {
    */
   observeRedirects(listener: SendRedirects | undefined): boolean {
     return this.#nodes?.observe(listener) ?? false
+  }
+
+  /** Reports what built-in nodes hear on the cluster bus; `undefined` ends the reports. Real servers report nothing. */
+  observeBus(listener: SendBusReport | undefined): void {
+    this.#nodes?.host.observeBus?.(listener)
   }
 
   /** Carries out what another process of this user asked for over the control socket. */

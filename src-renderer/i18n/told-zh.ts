@@ -1,4 +1,5 @@
 import { CHANGES } from './told-changes-zh.ts'
+import { GOSSIP } from './told-gossip-zh.ts'
 import { JOBS } from './told-jobs-zh.ts'
 import { type Rule, translated } from './told-rules.ts'
 import { WAYS } from './told-ways-zh.ts'
@@ -136,7 +137,7 @@ const ACTIONS: readonly Rule[] = [
   [/^This is no list of Slotscope connections\.$/, '这不是 Slotscope 的连接列表。'],
 ]
 
-const RULES: readonly Rule[] = [...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS]
+const RULES: readonly Rule[] = [...GOSSIP, ...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS]
 
 /** Translates a reason. Returns the text unchanged where there is no translation. */
 export function toldZh(text: string): string {

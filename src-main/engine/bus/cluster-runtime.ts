@@ -11,6 +11,7 @@ import type { Random } from '../ports/random.ts'
 import type { Surroundings } from '../ports/surroundings.ts'
 import type { Bytes } from '../bytes.ts'
 import { readU16 } from './big-endian.ts'
+import type { WatchedStep } from './bus-watch.ts'
 import { messageTypeOf } from './decode.ts'
 import { AT } from './layout.ts'
 import { BusLinks, type BusTls, type LinkStats } from './links.ts'
@@ -68,6 +69,7 @@ export class ClusterRuntime {
   readonly #options: ClusterRuntimeOptions
   readonly #links: BusLinks
   #cancelCron: Cancel | undefined
+  #onStep: ((step: WatchedStep) => void) | undefined
   #stopped = false
   #droppedTypeNumber: number | undefined
   #dueSave: DueSave | undefined
@@ -130,7 +132,15 @@ export class ClusterRuntime {
   step(input: ClusterInput): AdminReply | undefined {
     if (this.#stopped) return undefined
     if (this.#options.onPacket && input.kind === 'packet') this.#tap('in', input.linkId, input.bytes)
-    return this.apply(this.core.step(input, this.env))
+    const { core, env } = this
+    const result = core.step(input, env)
+    this.#onStep?.({ core, input, effects: result.effects, clockMs: env.nowMs })
+    return this.apply(result)
+  }
+
+  /** Shows each step to an observer, before anything is sent; undefined ends that. */
+  watch(onStep: ((step: WatchedStep) => void) | undefined): void {
+    this.#onStep = onStep
   }
 
   /** Applies the effects of a step that ran elsewhere, such as the first one of `openCluster`. */

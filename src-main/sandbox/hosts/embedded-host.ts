@@ -1,3 +1,4 @@
+import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
@@ -22,6 +23,7 @@ export class EmbeddedHost implements NodeHost {
   #isClosed = false
   #faults: StandingFaults | undefined
   #onRedirects: SendRedirects | undefined
+  #onBus: SendBusReport | undefined
 
   constructor(threads: number, onEnd: NodeEndListener, entry = workerEntry()) {
     this.#threads = Array.from({ length: threads }, () => undefined)
@@ -45,6 +47,11 @@ export class EmbeddedHost implements NodeHost {
   observe(listener: SendRedirects | undefined): void {
     this.#onRedirects = listener
     for (const thread of this.#threads) if (thread?.isAlive) thread.observe(listener)
+  }
+
+  observeBus(listener: SendBusReport | undefined): void {
+    this.#onBus = listener
+    for (const thread of this.#threads) if (thread?.isAlive) thread.observeBus(listener)
   }
 
   stop(port: number, timeoutMs?: number): Promise<void> {
@@ -102,6 +109,7 @@ export class EmbeddedHost implements NodeHost {
   #openThread(place: number): NodeThread {
     const fresh = new NodeThread(this.#entry, this.#onEnd)
     if (this.#onRedirects !== undefined) fresh.observe(this.#onRedirects)
+    if (this.#onBus !== undefined) fresh.observeBus(this.#onBus)
     if (this.#faults !== undefined) void fresh.impose(this.#faults)
     return (this.#threads[place] = fresh)
   }

@@ -1,3 +1,4 @@
+import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
@@ -42,6 +43,8 @@ export interface NodeHost {
   readonly impose?: (faults: StandingFaults) => Promise<void>
   /** Reports which clients the nodes redirect, by client port; `undefined` ends the reports. Undefined if the host can't do this. */
   readonly observe?: (listener: SendRedirects | undefined) => void
+  /** The same for what the nodes hear on the cluster bus. */
+  readonly observeBus?: (listener: SendBusReport | undefined) => void
   /** Stops every node and frees threads and processes. Idempotent. */
   close(): Promise<void>
 }

@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads'
+import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { WorkerReport, WorkerRequest } from '../../engine/worker-messages.ts'
@@ -24,6 +25,7 @@ export class NodeThread {
   readonly #asking: Waiter[] = []
   #founding: Waiter | undefined
   #onRedirects: SendRedirects | undefined
+  #onBus: SendBusReport | undefined
   #endedBecause: string | undefined
 
   constructor(entry: string, onEnd: NodeEndListener) {
@@ -64,6 +66,12 @@ export class NodeThread {
   observe(listener: SendRedirects | undefined): void {
     this.#onRedirects = listener
     this.#send({ kind: 'observe', on: listener !== undefined })
+  }
+
+  /** Reports what this thread's nodes hear on the cluster bus. `undefined` ends the reports. */
+  observeBus(listener: SendBusReport | undefined): void {
+    this.#onBus = listener
+    this.#send({ kind: 'watch-bus', on: listener !== undefined })
   }
 
   start(spec: NodeSpec): Promise<void> {
@@ -121,6 +129,11 @@ export class NodeThread {
     if (report.kind === 'redirects') {
       this.#onRedirects?.(report.reports, report.dropped)
       this.#send({ kind: 'redirects-taken' })
+      return
+    }
+    if (report.kind === 'bus') {
+      this.#onBus?.(report.heard, report.members)
+      this.#send({ kind: 'bus-taken' })
       return
     }
     const port = Number(report.key)

@@ -1,0 +1,18 @@
+import { GOSSIP_ENTRY_SIZE_BYTES, HEADER_SIZE_BYTES } from '../engine/bus/layout.ts'
+import type { Prediction } from './gossip-data.ts'
+
+/** As in engine/cluster/gossip-choice.ts. */
+const LEAST_ENTRIES = 3
+const MOST_ENTRIES = 50
+
+/**
+ * The heartbeats of a calm cluster. Each node pings one node a second, and every node that it hasn't heard of for half the node timeout; each
+ * ping gets a pong. Real traffic stays below this, because gossip about a recent pong saves the receiver a ping of its own.
+ */
+export function predictHeartbeats(nodes: number, nodeTimeoutMs: number): Prediction {
+  const entries = Math.min(Math.max(LEAST_ENTRIES, Math.floor(nodes / 10)), MOST_ENTRIES, nodes - 2)
+  const packetBytes = HEADER_SIZE_BYTES + entries * GOSSIP_ENTRY_SIZE_BYTES
+  const pingsPerS = 1 + (nodes - 1) / (nodeTimeoutMs / 2000)
+  const leastBytesPerS = nodes * 2 * packetBytes
+  return { nodes, nodeTimeoutMs, entries, headerBytes: HEADER_SIZE_BYTES, entryBytes: GOSSIP_ENTRY_SIZE_BYTES, packetBytes, pingsPerS, bytesPerS: pingsPerS * leastBytesPerS, leastBytesPerS }
+}
