@@ -16,6 +16,7 @@ export class SlotMove {
   /** Resolves when trib has ended, with what stopped it, if anything. */
   readonly ended: Promise<unknown>
   #hasEnded = false
+  #hasMovedKeys = false
 
   constructor(stage: Stage, { from, to, slotCount }: { readonly from: number; readonly to: number; readonly slotCount: number }, keysPerSecond: number) {
     this.#stage = stage
@@ -28,10 +29,10 @@ export class SlotMove {
     return this.#movedSlots.size
   }
 
-  /** Resolves when the first slot has moved. @throws TribRefusal if none will */
+  /** Resolves when the first keys have moved. @throws TribRefusal if none will */
   async untilUnderWay(): Promise<void> {
-    await this.#stage.await('slots move', () => this.slotsMoved > 0 || this.#hasEnded)
-    const failure = this.slotsMoved === 0 ? await this.ended : undefined
+    await this.#stage.await('slots move', () => this.#hasMovedKeys || this.#hasEnded)
+    const failure = this.#hasMovedKeys ? undefined : await this.ended
     if (failure !== undefined) throw failure
   }
 
@@ -46,7 +47,10 @@ export class SlotMove {
   }
 
   get #request(): ChangeRequest {
-    const request = changeRequestOf(this.#stage, (event) => void (event.kind === 'slot-moved' && this.#movedSlots.add(event.slot)))
+    const request = changeRequestOf(this.#stage, (event) => {
+      if (event.kind === 'slot-moved') this.#movedSlots.add(event.slot)
+      if (event.kind === 'progress' && event.keysDone > 0) this.#hasMovedKeys = true
+    })
     return { ...request, throttle: this.#throttle, settings: { ...DEFAULT_MOVE_SETTINGS, migration: 'keys' } }
   }
 }
