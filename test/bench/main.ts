@@ -8,13 +8,14 @@ import { moves } from './moves.ts'
 import { path } from './path.ts'
 import { proxy } from './proxy.ts'
 import { router } from './router.ts'
+import { soak } from './soak.ts'
 import { start } from './start.ts'
 import { throughput } from './throughput.ts'
 import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy, soak }
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]
