@@ -4,7 +4,8 @@ import { FLAG_FAIL, FLAG_HANDSHAKE, FLAG_MYSELF, FLAG_NOADDR, FLAG_PFAIL } from 
 import { closeLink, dialNode } from './links.ts'
 import { expireManualFailover, handleManualFailover } from './manual-failover.ts'
 import { removeNode } from './membership.ts'
-import { type ClusterNode, inHandshake, isPrimary, isReplica, prefetch } from './node.ts'
+import { type ClusterNode, inHandshake, isPrimary, isReplica } from './node.ts'
+import { prefetch } from './prefetch.ts'
 import { handleReplicaMigration } from './replica-migration.ts'
 import { replicateFrom } from './roles.ts'
 import { broadcastPong, sendPing } from './send.ts'
@@ -80,7 +81,8 @@ function announceNewcomers(step: Step): void {
 /** Called once a second. Of five random nodes, pings the one that we haven't heard from for the longest time. */
 function pingSomebody(step: Step): void {
   let oldest: ClusterNode | undefined
-  for (const node of step.state.nodes.draw(step.random, RANDOM_PING_CANDIDATES)) {
+  for (const position of step.state.nodes.drawPositions(step.random, RANDOM_PING_CANDIDATES)) {
+    const node = step.state.nodes.at(position)
     if (!node.link || node.pingSentMs !== 0 || node.flags & (FLAG_MYSELF | FLAG_HANDSHAKE)) continue
     if (!oldest || node.pongReceivedMs < oldest.pongReceivedMs) oldest = node
   }

@@ -1,7 +1,8 @@
 import { type Bytes, plain } from '../bytes.ts'
 import { FLAG_HANDSHAKE, FLAG_MYSELF } from './flags.ts'
-import { type ClusterNode, isReplica, prefetch } from './node.ts'
+import { type ClusterNode, isReplica } from './node.ts'
 import { lineParts } from './node-line.ts'
+import { prefetch } from './prefetch.ts'
 import { ownedRanges, type SlotRange } from './slot-ranges.ts'
 import type { ClusterState } from './state.ts'
 
@@ -28,10 +29,9 @@ export function renderNodesConf(state: ClusterState): Bytes {
 
 function describeAll(state: ClusterState, leaveOut: number, portOf: PortOf): Bytes {
   const rangesOf = rangeFinder(state)
-  const nodes = [...state.nodes]
-  prefetch(nodes)
+  prefetch(state.nodes)
   let text = ''
-  for (const node of nodes) if (!(node.flags & leaveOut)) text = `${appendLine(text, state, node, rangesOf(node), portOf)}\n`
+  for (const node of state.nodes) if (!(node.flags & leaveOut)) text = `${appendLine(text, state, node, rangesOf(node), portOf)}\n`
   return text
 }
 

@@ -35,9 +35,10 @@ export function chooseGossip(step: Step, link: ClusterLink): GossipEntry[] {
   let tries = (wanted - entries.length) * 3
   while (fresh > 0 && entries.length < wanted && tries > 0) {
     // A draw brings each limit at most one nearer, so this many are needed in any case.
-    const drawn = state.nodes.draw(step.random, Math.min(fresh, wanted - entries.length, tries))
+    const drawn = state.nodes.drawPositions(step.random, Math.min(fresh, wanted - entries.length, tries))
     tries -= drawn.length
-    for (const node of drawn) {
+    for (const position of drawn) {
+      const node = state.nodes.at(position)
       if (node === state.myself || node.flags & FLAG_PFAIL) continue
       if (!worthTelling(node)) fresh--
       else if (node.lastInPingGossip !== state.pingsSent) {

@@ -18,10 +18,11 @@ const SUSPECT = FLAG_FAIL | FLAG_PFAIL
 /** Applies what a peer tells about other nodes (cluster.c, clusterProcessGossipSection). */
 export function readGossip(step: Step, sender: ClusterNode | undefined, entries: readonly GossipEntry[]): void {
   const { nodes } = step.state
-  const known = nodes.getAll(entries.map(({ nodeId }) => nodeId))
-  entries.forEach((entry, at) => {
+  const positions = nodes.positionsOf(entries.map(({ nodeId }) => nodeId))
+  entries.forEach((entry, index) => {
+    const position = positions[index]
     // An earlier entry of the same message may just have introduced the node.
-    const node = known[at] ?? nodes.get(entry.nodeId)
+    const node = position === undefined ? nodes.get(entry.nodeId) : nodes.at(position)
     if (node) hearAboutKnown(step, sender, node, entry)
     else if (sender) discover(step, entry)
   })

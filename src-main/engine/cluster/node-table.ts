@@ -1,16 +1,21 @@
 import type { Random } from '../ports/random.ts'
 import { Census } from './census.ts'
-import { type ClusterNode, prefetch } from './node.ts'
+import type { ClusterNode } from './node.ts'
+import { prefetchAt } from './prefetch.ts'
 
-const PLACES_PER_NODE = 6
+/** So many that two ids seldom share one. */
+const HINTS_PER_NODE = 8
 
-/** All nodes we know, by id and in the order in which we met them. */
+/**
+ * All nodes we know, by id and in the order in which we met them. Gossip is about fifty nodes at once, and asks for their
+ * positions: in a large cluster, that is much faster than fetching them one by one. A position holds until a node is deleted.
+ */
 export class NodeTable implements Iterable<ClusterNode> {
   readonly #census = new Census()
-  readonly #byId = new Map<string, ClusterNode>()
+  readonly #positions = new Map<string, number>()
   #list: ClusterNode[] = []
-  /** Nodes that `getAll` has found, each at a place that its id gives. One whose place is taken is just looked up again. */
-  #found: (ClusterNode | undefined)[] = []
+  /** For each hash of an id, the position at which such a node was last found. A hint is always checked. */
+  #hints = new Uint16Array(0)
 
   get size(): number {
     return this.#list.length
@@ -21,49 +26,57 @@ export class NodeTable implements Iterable<ClusterNode> {
   }
 
   get(id: string): ClusterNode | undefined {
-    return this.#byId.get(id)
+    const position = this.#positions.get(id)
+    return position === undefined ? undefined : this.at(position)
   }
 
-  /** `get` for many ids. In a large cluster it is twice as fast, because it lets the processor wait for all of them at once. */
-  getAll(ids: readonly string[]): (ClusterNode | undefined)[] {
-    if (this.#found.length < this.size * PLACES_PER_NODE) this.#found = new Array<undefined>(this.size * PLACES_PER_NODE * 2).fill(undefined)
-    const found = this.#found
-    const places = ids.map((id) => placeOf(id, found.length))
-    const nodes = places.map((place) => found[place])
-    prefetch(nodes)
-    ids.forEach((id, at) => {
-      if (nodes[at]?.id !== id) nodes[at] = found[places[at] as number] = this.get(id)
+  at(position: number): ClusterNode {
+    const node = this.#list[position]
+    if (!node) throw new Error(`no node at position ${position}`)
+    return node
+  }
+
+  /** The position of each id; undefined for an unknown one. */
+  positionsOf(ids: readonly string[]): (number | undefined)[] {
+    if (this.#hints.length < this.size * HINTS_PER_NODE) this.#hints = new Uint16Array(this.size * HINTS_PER_NODE * 2)
+    const hints = this.#hints
+    const hashes = ids.map((id) => hashOf(id) % hints.length)
+    const hinted = hashes.map((hash) => hints[hash] as number)
+    prefetchAt(this.#list, hinted)
+    return ids.map((id, index) => {
+      if (this.#list[hinted[index] as number]?.id === id) return hinted[index]
+      const position = this.#positions.get(id)
+      if (position !== undefined) hints[hashes[index] as number] = position
+      return position
     })
-    return nodes
+  }
+
+  /** So many positions at random; one may be drawn twice. */
+  drawPositions(random: Random, count: number): number[] {
+    const positions: number[] = []
+    while (positions.length < count) positions.push(random.below(this.size))
+    prefetchAt(this.#list, positions)
+    return positions
   }
 
   add(node: ClusterNode): void {
-    if (this.#byId.has(node.id)) throw new Error(`node ${node.id} is known already`)
+    if (this.#positions.has(node.id)) throw new Error(`node ${node.id} is known already`)
+    this.#positions.set(node.id, this.size)
     this.#list.push(node)
-    this.#byId.set(node.id, node)
     node.countIn(this.#census)
   }
 
   delete(node: ClusterNode): void {
     this.#list = this.#list.filter((known) => known !== node)
-    this.#byId.delete(node.id)
-    this.#found = []
+    this.#positions.delete(node.id)
+    this.#list.forEach(({ id }, position) => this.#positions.set(id, position))
     node.countIn(undefined)
   }
 
   rename(node: ClusterNode, id: string): void {
-    this.#byId.delete(node.id)
+    this.#positions.delete(node.id)
     node.id = id
-    this.#byId.set(id, node)
-  }
-
-  /** Draws so many nodes; one may be drawn twice. */
-  draw(random: Random, count: number): ClusterNode[] {
-    const positions: number[] = []
-    while (positions.length < count) positions.push(random.below(this.#list.length))
-    const nodes = positions.map((at) => this.#list[at] as ClusterNode)
-    prefetch(nodes)
-    return nodes
+    this.#positions.set(id, this.#list.indexOf(node))
   }
 
   /** Nodes may be deleted during the iteration, because `delete` replaces the list instead of changing it. */
@@ -73,8 +86,8 @@ export class NodeTable implements Iterable<ClusterNode> {
 }
 
 /** Ids are random, so their last characters spread them evenly. */
-function placeOf(id: string, placeCount: number): number {
+function hashOf(id: string): number {
   let hash = 0
   for (let at = id.length - 5; at < id.length; at++) hash = Math.imul(hash ^ id.charCodeAt(at), 0x9e3779b1)
-  return (hash >>> 2) % placeCount
+  return hash >>> 2
 }

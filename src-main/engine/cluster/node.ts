@@ -112,19 +112,6 @@ export function createNode(id: string, flags: number, nowMs: number): ClusterNod
   return new ClusterNode(id, flags, nowMs)
 }
 
-/** Where `prefetch` puts what it reads. The compiler would drop a read whose result is never used. */
-const witness = { sum: 0 }
-
-/**
- * Has the processor load nodes that are about to be used. Among a thousand, hardly any is in its cache. Code that works on
- * one node after the other waits for each in turn; in a loop that only reads, the waits overlap.
- */
-export function prefetch(nodes: readonly (ClusterNode | undefined)[]): void {
-  let sum = 0
-  for (const node of nodes) if (node) sum += node.pingSentMs + node.pongReceivedMs + node.busPort
-  witness.sum = sum
-}
-
 export function isPrimary(node: ClusterNode): boolean {
   return (node.flags & FLAG_PRIMARY) !== 0
 }

@@ -1,6 +1,8 @@
 import { type Bytes, plain } from '../bytes.ts'
 import { SLOT_BITMAP_SIZE_BYTES } from '../bus/layout.ts'
 
+const BLOCK_SIZE_BYTES = 128
+
 /** The bitmap of a node without slots. */
 export const NO_SLOTS: Bytes = plain('\0'.repeat(SLOT_BITMAP_SIZE_BYTES))
 
@@ -21,9 +23,19 @@ export function hasSlot(bitmap: Bytes, slot: number): boolean {
   return (bitmap.charCodeAt(slot >> 3) & (1 << (slot & 7))) !== 0
 }
 
+/** The start and the end of a part of a wire bitmap outside of which it is empty. In a large cluster that is a small part. */
+export function usedBytes(bitmap: Bytes): [fromAt: number, endAt: number] {
+  let fromAt = 0
+  let endAt = SLOT_BITMAP_SIZE_BYTES
+  while (fromAt < endAt && isEmpty(bitmap.slice(fromAt, fromAt + BLOCK_SIZE_BYTES))) fromAt += BLOCK_SIZE_BYTES
+  while (fromAt < endAt && isEmpty(bitmap.slice(endAt - BLOCK_SIZE_BYTES, endAt))) endAt -= BLOCK_SIZE_BYTES
+  return [fromAt, endAt]
+}
+
 /** The first slot of a wire bitmap for which `test` returns true, in slot order. */
 export function findSlot(bitmap: Bytes, test: (slot: number) => boolean): number | undefined {
-  for (let at = 0; at < SLOT_BITMAP_SIZE_BYTES; at++) {
+  const [fromAt, endAt] = usedBytes(bitmap)
+  for (let at = fromAt; at < endAt; at++) {
     const byte = bitmap.charCodeAt(at)
     for (let bit = 0; byte >> bit !== 0; bit++) if ((byte >> bit) & 1 && test(at * 8 + bit)) return at * 8 + bit
   }

@@ -16,6 +16,8 @@ const NEVER = -2
 export class Supervision {
   readonly #ticks = new Map<number, ClusterNode[]>()
   #next: ClusterNode[] = []
+  /** Ticks are counted from here. That keeps them small integers, which V8 stores and looks up fastest. */
+  #originTick = 0
   #lastTick = 0
   #isEverybodyDue = true
 
@@ -33,7 +35,7 @@ export class Supervision {
   /** Has the node checked once the clock has passed `dueMs`, but never before the next cron. */
   later(node: ClusterNode, dueMs: number): void {
     if (node.supervisedAtTick === NEVER) return
-    const tick = Math.floor(dueMs / TICK_MS)
+    const tick = this.#tickAt(dueMs)
     if (tick <= this.#lastTick) return this.soon(node)
     node.supervisedAtTick = tick
     const due = this.#ticks.get(tick)
@@ -48,15 +50,20 @@ export class Supervision {
 
   /** Takes the nodes that are due. The caller must file each of them again. `everybody` is only used if all nodes are due. */
   take(nowMs: number, everybody: Iterable<ClusterNode>): ClusterNode[] {
-    const tick = Math.floor(nowMs / TICK_MS)
+    const tick = this.#tickAt(nowMs)
     const isLeap = tick < this.#lastTick || tick - this.#lastTick > MAX_TICKS_AT_ONCE
-    const due = isLeap || this.#isEverybodyDue ? this.#takeAll(everybody) : this.#takeDue(tick)
-    this.#lastTick = tick
+    const due = isLeap || this.#isEverybodyDue ? this.#takeAll(everybody, tick) : this.#takeDue(tick)
+    this.#lastTick = this.#tickAt(nowMs)
     for (const node of due) node.supervisedAtTick = 0
     return due
   }
 
-  #takeAll(everybody: Iterable<ClusterNode>): ClusterNode[] {
+  #tickAt(atMs: number): number {
+    return Math.floor(atMs / TICK_MS) - this.#originTick
+  }
+
+  #takeAll(everybody: Iterable<ClusterNode>, tick: number): ClusterNode[] {
+    this.#originTick += tick
     this.#isEverybodyDue = false
     this.#ticks.clear()
     this.#next = []

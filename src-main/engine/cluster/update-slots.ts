@@ -2,7 +2,7 @@ import type { Bytes } from '../bytes.ts'
 import { SLOT_BITMAP_SIZE_BYTES } from '../bus/layout.ts'
 import { type ClusterNode, shardPrimary } from './node.ts'
 import { followPrimary } from './roles.ts'
-import { hasSlot } from './slot-bitmap.ts'
+import { hasSlot, usedBytes } from './slot-bitmap.ts'
 import { isUnclaimed, moveSlot } from './slots.ts'
 import type { Step } from './step.ts'
 
@@ -27,16 +27,18 @@ export function updateSlotsWith(step: Step, sender: ClusterNode, senderConfigEpo
     return
   }
   const changes: Changes = { senderSlots: 0, taken: 0, takenFromOurShard: 0, dirtySlots: [] }
-  const [lowestAt, highestAt] = sender.slotCount === 0 ? [0, -1] : [sender.lowestSlot >> 3, sender.highestSlot >> 3]
-  for (let at = 0; at < SLOT_BITMAP_SIZE_BYTES; at++) {
+  const [claimedAt, claimedEndAt] = usedBytes(slots)
+  const [ownedAt, ownedEndAt] = sender.slotCount === 0 ? [SLOT_BITMAP_SIZE_BYTES, 0] : [sender.lowestSlot >> 3, (sender.highestSlot >> 3) + 1]
+  for (let at = Math.min(claimedAt, ownedAt); at < Math.max(claimedEndAt, ownedEndAt); at++) {
     // Most bytes of a claim are empty. Skip those for which the sender has no recorded slots either.
-    if (slots.charCodeAt(at) === 0 && (at < lowestAt || at > highestAt)) continue
+    if (slots.charCodeAt(at) === 0 && (at < ownedAt || at >= ownedEndAt)) continue
     for (let slot = at * 8; slot < at * 8 + 8; slot++) {
       if (hasSlot(slots, slot)) claimSlot(step, sender, senderConfigEpoch, slot, changes)
       else if (state.slotOwners[slot] === sender) state.ownerNotClaiming[slot] = 1
     }
   }
   if (changes.taken > 0) {
+    step.later('saveConfig', 'updateState')
     step.event({ kind: 'slots-moved', nodeId: sender.id, slotCount: changes.taken, configEpoch: senderConfigEpoch })
   }
   settle(step, sender, ours, changes)
@@ -59,7 +61,6 @@ function claimSlot(step: Step, sender: ClusterNode, configEpoch: bigint, slot: n
   }
   moveSlot(step, sender, slot)
   changes.taken++
-  step.later('saveConfig', 'updateState')
 }
 
 function settle(step: Step, sender: ClusterNode, ours: ClusterNode | undefined, changes: Changes): void {

@@ -71,8 +71,8 @@ describe('the table of nodes', () => {
     expect(table.census).toEqual(recount([]))
   })
 
-  it('finds many nodes as it finds one, whichever were added, renamed and deleted', () => {
-    // Ids with the same end compete for one place.
+  it('finds its nodes, whichever were added, renamed and deleted', () => {
+    // Ids with the same end compete for one hint.
     const ids = ['a', 'b', 'c'].flatMap((first) => [1, 2, 3].map((last) => first + id(last).slice(1)))
     const change = fc.tuple(fc.constantFrom(...ids), fc.constantFrom(...ids))
     fc.assert(
@@ -84,7 +84,9 @@ describe('the table of nodes', () => {
           if (!node) table.add(createNode(one, 0, 0))
           else if (table.get(other)) table.delete(node)
           else table.rename(node, other)
-          expect(table.getAll(ids).every((found, at) => found === table.get(ids[at]!))).toBe(true)
+          const positions = ids.map((wanted) => [...table].findIndex((known) => known.id === wanted))
+          expect(table.positionsOf(ids).map((position) => position ?? -1)).toEqual(positions)
+          expect(ids.map((wanted) => table.get(wanted)?.id)).toEqual(ids.map((wanted, at) => (positions[at] === -1 ? undefined : wanted)))
         }
       }),
     )
