@@ -1,4 +1,5 @@
 import { createServer } from 'node:net'
+import { claimPort, isClaimedHere, type ReleaseClaim } from './port-claims.ts'
 import { SandboxRefusal } from './refusal.ts'
 
 /** The cluster bus listens this far above the client port (Redis Cluster specification, "Redis Cluster TCP ports"). */
@@ -10,7 +11,7 @@ const FIRST_PORT = 7000
 /** Above this, bus ports would run into the range from which systems take ports for outgoing connections. */
 const LAST_PORT = 22_000
 
-/** Ports held for sandboxes of this process, including those that no node listens on yet or any more. */
+/** Ports held for sandboxes of this thread, including those that no node listens on yet or any more. */
 const reserved = new Set<number>()
 
 /** How far above a sandbox's last port further nodes look for theirs before they take any. */
@@ -18,7 +19,7 @@ const NEAR = 1000
 /** Above this, a port has no bus port. */
 const MOST_CLIENT_PORT = 55_535
 
-/** Ports held for one sandbox until `release()`, so that two sandboxes that start at once never choose the same ones. */
+/** Ports held for one sandbox until `release()`. No other sandbox on this machine takes them, even while no node listens on them. */
 export interface PortReservation {
   readonly ports: readonly number[]
   /** Lets all go, or only that client port. */
@@ -41,9 +42,21 @@ export function reservePorts(host: string, count: number, first?: number, offset
 /** @throws SandboxRefusal PORT_IN_USE naming the port that is taken */
 export function reserveThese(host: string, ports: readonly number[], offsets: readonly number[] = WITH_BUS): Promise<PortReservation> {
   return inTurn(async () => {
-    const taken = await firstTaken(host, ports, offsets)
-    if (taken !== undefined) throw new SandboxRefusal('PORT_IN_USE', inUse(host, taken))
-    return reserve(ports, offsets)
+    const claims = await claimAll(host, ports, offsets, (port) => reserved.has(port))
+    if ('port' in claims) throw new SandboxRefusal('PORT_IN_USE', inUse(host, claims))
+    return reserve(ports, offsets, claims)
+  })
+}
+
+/**
+ * Keeps the ports that this thread has reserved among these, and their bus ports, from other sandboxes after their release. Only a sandbox of
+ * this thread that asks for just these ports gets them. So one sandbox can take the place of another.
+ */
+export function setAside(host: string, ports: readonly number[]): Promise<ReleaseClaim> {
+  return inTurn(async () => {
+    const own = ports.flatMap((port) => WITH_BUS.map((offset) => port + offset)).filter(isClaimedHere)
+    const claims = await Promise.all(own.map((port) => claimPort(host, port)))
+    return () => claims.forEach((release) => release?.())
   })
 }
 
@@ -68,9 +81,10 @@ function inTurn<T>(reserveNow: () => Promise<T>): Promise<T> {
 async function searchPorts(host: string, count: number, offsets: readonly number[], [least, most]: readonly [number, number]): Promise<PortReservation | undefined> {
   for (let start = least; start + count - 1 <= most; ) {
     const run = consecutive(start, count)
-    const taken = await firstTaken(host, run, offsets)
-    if (taken === undefined) return reserve(run, offsets)
-    start = taken.clientPort + 1
+    // From the last port down: of two processes that try the same run, one then skips all of it instead of taking the other's next port.
+    const claims = await claimAll(host, run.toReversed(), offsets, isClaimedHere)
+    if (!('port' in claims)) return reserve(run, offsets, claims)
+    start = claims.clientPort + 1
   }
   return undefined
 }
@@ -78,20 +92,33 @@ async function searchPorts(host: string, count: number, offsets: readonly number
 interface Taken {
   readonly clientPort: number
   readonly port: number
+  readonly isClaimed: boolean
 }
 
-async function firstTaken(host: string, run: readonly number[], offsets: readonly number[]): Promise<Taken | undefined> {
-  for (const clientPort of run) {
-    for (const port of offsets.map((offset) => clientPort + offset)) {
-      if (reserved.has(port) || !(await isFree(host, port))) return { clientPort, port }
+type Claims = ReadonlyMap<number, ReleaseClaim>
+
+/** Claims all ports or none. A port is only probed once it is claimed, because a probe would keep another sandbox's node from listening. */
+async function claimAll(host: string, run: readonly number[], offsets: readonly number[], isHeld: (port: number) => boolean): Promise<Claims | Taken> {
+  const claims = new Map<number, ReleaseClaim>()
+  let isComplete = false
+  try {
+    for (const clientPort of run) {
+      for (const port of offsets.map((offset) => clientPort + offset)) {
+        const claim = isHeld(port) ? undefined : await claimPort(host, port)
+        if (claim !== undefined) claims.set(port, claim)
+        if (claim === undefined || !(await isFree(host, port))) return { clientPort, port, isClaimed: claim === undefined }
+      }
     }
+    isComplete = true
+    return claims
+  } finally {
+    if (!isComplete) for (const release of claims.values()) release()
   }
-  return undefined
 }
 
-function inUse(host: string, { clientPort, port }: Taken): string {
+function inUse(host: string, { clientPort, port, isClaimed }: Taken): string {
   const what = port === clientPort ? `port ${port}` : `port ${port} (the bus port of ${clientPort})`
-  return `${what} on ${host} is in use; stop what listens there or choose another first port`
+  return `${what} on ${host} is in use; stop ${isClaimed ? 'the sandbox that has it' : 'what listens there'} or choose another first port`
 }
 
 /** True if a listener could be opened at that address right now. */
@@ -107,7 +134,7 @@ function consecutive(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, index) => first + index)
 }
 
-function reserve(ports: readonly number[], offsets: readonly number[]): PortReservation {
+function reserve(ports: readonly number[], offsets: readonly number[], claims: Claims): PortReservation {
   const held = new Set(ports)
   const withBus = (some: Iterable<number>): number[] => [...some].flatMap((port) => offsets.map((offset) => port + offset))
   for (const port of withBus(held)) reserved.add(port)
@@ -115,7 +142,10 @@ function reserve(ports: readonly number[], offsets: readonly number[]): PortRese
     ports,
     release(only) {
       const going = only === undefined ? [...held] : held.has(only) ? [only] : []
-      for (const port of withBus(going)) reserved.delete(port)
+      for (const port of withBus(going)) {
+        reserved.delete(port)
+        claims.get(port)?.()
+      }
       for (const port of going) held.delete(port)
     },
   }
