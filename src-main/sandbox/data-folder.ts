@@ -1,18 +1,16 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { asciiLower, asciiTrim } from '../engine/ascii.ts'
-import { ownMark } from '../engine/ports/living-process.ts'
-import { livingHolder, takeLockFile } from '../engine/ports/lock-file.ts'
 import { appDataFolder } from './app-data.ts'
 import type { StandingFaults } from './faults/fault-data.ts'
 import { hiddenHostOf } from './faults/hidden-address.ts'
+import { emptyFolder, holderOf, lockFolder, unlockFolder } from './folder-lock.ts'
 import { HOST } from './host.ts'
 import type { NodeRole } from './modes/mode.ts'
 import type { SandboxModeName } from './modes/modes.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { SandboxNode } from './snapshot.ts'
 
-const LOCK_FILE = 'lock.json'
 const DESCRIPTION_FILE = 'sandbox.json'
 
 /** What a sandbox writes about itself, for `slotscope sandbox list` and for a later start on kept data. */
@@ -79,7 +77,12 @@ export function takeDataFolder(name: string | undefined, root = sandboxesFolder(
   if (name !== undefined) return take(root, name)
   for (let number = 1; ; number++) {
     const candidate = `sandbox-${number}`
-    if (holderOf(join(root, candidate)) === undefined && readKept(join(root, candidate)) === undefined) return take(root, candidate)
+    const path = join(root, candidate)
+    if (readKept(path) !== undefined || lockFolder(path) !== undefined) continue
+    const folder = lockedFolder(candidate, path)
+    if (folder.kept === undefined) return folder
+    // Another process has kept data there in the meantime.
+    folder.release({ keep: true })
   }
 }
 
@@ -141,12 +144,14 @@ export function removeKept(name: string, root = sandboxesFolder()): void {
 
 function take(root: string, name: string): DataFolder {
   const path = join(root, folderName(name))
-  const holder = holderOf(path)
+  const holder = lockFolder(path)
   if (holder !== undefined) throw new SandboxRefusal('NAME_TAKEN', `a sandbox called "${name}" is already running (process ${holder})`)
+  return lockedFolder(name, path)
+}
+
+function lockedFolder(name: string, path: string): DataFolder {
   const kept = readKept(path)
-  if (kept === undefined) rmSync(path, { recursive: true, force: true })
-  mkdirSync(path, { recursive: true, mode: 0o700 })
-  lock(path, name)
+  if (kept === undefined) emptyFolder(path)
   return new LockedFolder(name, path, kept)
 }
 
@@ -183,25 +188,14 @@ class LockedFolder implements DataFolder {
   release({ keep }: { keep: boolean }): void {
     if (this.#isReleased) return
     this.#isReleased = true
-    if (keep) rmSync(join(this.path, LOCK_FILE), { force: true })
-    else rmSync(this.path, { recursive: true, force: true, maxRetries: 3 })
+    if (!keep) emptyFolder(this.path)
+    unlockFolder(this.path)
   }
 }
 
 /** Some systems don't tell folders apart by case or spaces, so names that differ only in these share a folder. */
 function folderName(name: string): string {
   return asciiLower(asciiTrim(name)).replaceAll(' ', '_')
-}
-
-/** Two processes may start on the same free folder at once. */
-function lock(path: string, name: string): void {
-  const holder = takeLockFile(join(path, LOCK_FILE), ownMark())
-  if (holder !== undefined) throw new SandboxRefusal('NAME_TAKEN', `a sandbox called "${name}" is being started by process ${holder.pid}`)
-}
-
-/** The living process that holds the folder's lock. */
-function holderOf(path: string): number | undefined {
-  return livingHolder(join(path, LOCK_FILE))?.pid
 }
 
 function readKept(path: string): SandboxDescription | undefined {
