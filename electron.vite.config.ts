@@ -1,9 +1,9 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { defineConfig } from 'electron-vite'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
-import type { Plugin } from 'vite'
+import { build, type Plugin } from 'vite'
 
 const at = (path: string): string => resolve(import.meta.dirname, path)
 
@@ -22,6 +22,27 @@ function luaBinary(): Plugin {
     generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'liblua5.1.wasm', source: readFileSync(source) })
       this.emitFile({ type: 'asset', fileName: 'liblua5.1.licence.txt', source: licences.map((file) => readFileSync(file, 'utf8')).join('') })
+    },
+  }
+}
+
+/** TypeScript doesn't let CommonJS import the declarations of an ES module, unless it says so in this way. */
+const TESTING_TYPES = `import type * as Testing from '../types/src-main/testing/testing.js' with { 'resolution-mode': 'import' }
+export type { RunnerHooks, TestSandbox, TestSandboxOptions } from '../types/src-main/testing/testing.js' with { 'resolution-mode': 'import' }
+export declare const useSandbox: typeof Testing.useSandbox
+export declare const stopSandboxes: typeof Testing.stopSandboxes
+export declare const SandboxRefusal: typeof Testing.SandboxRefusal
+export type SandboxRefusal = Testing.SandboxRefusal
+`
+
+/** `slotscope/testing` is one file of CommonJS, because jest loads nothing else unless it is set up for that. */
+function testingEntry(): Plugin {
+  return {
+    name: 'testing-entry',
+    async writeBundle() {
+      const output = { format: 'cjs', entryFileNames: 'testing.cjs' } as const
+      await build({ configFile: false, logLevel: 'warn', publicDir: false, build: { ssr: at('src-main/testing/testing.ts'), outDir: at('out/testing'), target: 'node20', rolldownOptions: { output } } })
+      writeFileSync(at('out/testing/testing.d.cts'), TESTING_TYPES)
     },
   }
 }
@@ -55,7 +76,7 @@ export default defineConfig({
           worker: at('src-main/engine/worker.ts'),
           'script-thread': at('src-main/engine/sentinel/script-thread.ts'),
           'playback-thread': at('src-main/gossip/playback-thread.ts'),
-          testing: at('src-main/testing/testing.ts'),
+          lender: at('src-main/testing/lender.ts'),
           library: at('src-main/library.ts'),
         },
         // Optional native accelerators of ws and ssh2; they do without them.
@@ -63,7 +84,7 @@ export default defineConfig({
         output: { chunkFileNames: '[name]-[hash].js' },
       },
     },
-    plugins: [luaBinary()],
+    plugins: [luaBinary(), testingEntry()],
   },
   preload: {
     build: {

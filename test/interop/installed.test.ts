@@ -2,18 +2,17 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { freePortRow } from '../support/free-ports.ts'
 import { environmentWith, nodeFolder } from '../support/other-nodes.ts'
 import { builtSlotscope } from '../support/program.ts'
 import { until } from '../support/until.ts'
+import { packInto, ROOT } from './installed/tarball.ts'
 
 /*
  * What somebody gets who installs Slotscope into an empty folder. From a git URL npm installs everything that a build needs and builds, which
  * takes a minute of work: that is tried with the Node named by SLOTSCOPE_GIT_NODES, such as "20 22 24", and by default with the oldest one.
  */
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const GIT_NODES = (process.env.SLOTSCOPE_GIT_NODES ?? '20').split(' ').map(Number)
 
 const PROGRAM = `
@@ -25,10 +24,10 @@ await cluster.stop()
 `
 
 let packed: string
+let tarball: string
 beforeAll(() => {
-  builtSlotscope()
   packed = mkdtempSync(join(tmpdir(), 'slotscope-packed-'))
-  execFileSync('npm', ['pack', '--ignore-scripts', '--pack-destination', packed], { cwd: ROOT, stdio: 'ignore' })
+  tarball = packInto(packed)
 })
 afterAll(() => rmSync(packed, { recursive: true, force: true }))
 
@@ -39,7 +38,7 @@ function processorSeconds(pid: number): number {
 }
 
 const cases = [
-  ...[20, 22, 24].map((major) => ({ from: 'its tarball', major, source: () => join(packed, readdirSync(packed)[0]!) })),
+  ...[20, 22, 24].map((major) => ({ from: 'its tarball', major, source: () => tarball })),
   ...GIT_NODES.map((major) => ({ from: 'a git URL', major, source: () => `git+file://${ROOT}` })),
 ]
 
