@@ -15,6 +15,8 @@
   import ConnectDialog from './views/connect/ConnectDialog.svelte'
   import ExchangeDialog from './views/connect/ExchangeDialog.svelte'
   import Dock from './views/Dock.svelte'
+  import ClockDialog from './views/faults/ClockDialog.svelte'
+  import LinksDialog from './views/faults/LinksDialog.svelte'
   import Inspector from './views/inspector/Inspector.svelte'
   import CommandPalette from './views/palette/CommandPalette.svelte'
   import Rail from './views/rail/Rail.svelte'
@@ -97,6 +99,10 @@
   {/key}
 {:else if layout.dialog === 'change' && app.changes.draft !== undefined}
   <ChangeDialog draft={app.changes.draft} onclose={() => app.closeChange()} />
+{:else if layout.dialog === 'fault' && layout.askedFault?.about === 'links'}
+  <LinksDialog asked={layout.askedFault} />
+{:else if layout.dialog === 'fault' && layout.askedFault?.about === 'clock'}
+  <ClockDialog asked={layout.askedFault} />
 {:else if layout.dialog === 'start'}
   <StartDialog onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'palette'}

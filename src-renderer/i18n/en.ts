@@ -17,6 +17,7 @@ import { schemesEn } from './schemes-en.ts'
 import { proxyEn } from './proxy-en.ts'
 import { deployEn } from './deploy-en.ts'
 import { drillsEn } from './drills-en.ts'
+import { faultsEn } from './faults-en.ts'
 import { gossipEn } from './gossip-en.ts'
 import { withoutClusterEn } from './without-cluster-en.ts'
 
@@ -46,6 +47,7 @@ export const en = {
   ...proxyEn,
   ...deployEn,
   ...drillsEn,
+  ...faultsEn,
   ...gossipEn,
   app: {
     offline: 'Connection to Slotscope lost. Trying again…',

@@ -19,6 +19,7 @@ import { schemesZh } from './schemes-zh.ts'
 import { proxyZh } from './proxy-zh.ts'
 import { deployZh } from './deploy-zh.ts'
 import { drillsZh } from './drills-zh.ts'
+import { faultsZh } from './faults-zh.ts'
 import { gossipZh } from './gossip-zh.ts'
 import { withoutClusterZh } from './without-cluster-zh.ts'
 
@@ -45,6 +46,7 @@ export const zhCN: Messages = {
   ...proxyZh,
   ...deployZh,
   ...drillsZh,
+  ...faultsZh,
   ...gossipZh,
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',

@@ -1,5 +1,5 @@
 import type { CallArgument } from '../../src-main/contract/contract.ts'
-import type { NodeAddress, SandboxInfo, Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
+import type { Fault, FaultBar, NodeAddress, SandboxInfo, Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
 import type { NodeAction } from './node-actions.ts'
 import { shardsByNode } from './shard-groups.ts'
 
@@ -12,6 +12,16 @@ export type SandboxActionName = `sandbox-${NodeAction | 'start'}`
 
 export type ActionName =
   | SandboxActionName
+  | 'fault-restart-empty'
+  /** Cuts nodes off from all others. */
+  | 'fault-cut'
+  | 'fault-cut-link'
+  /** Asks which links, and what is to be wrong with them. */
+  | 'fault-links'
+  | 'fault-disk-full'
+  | 'fault-clock-jump'
+  | 'fault-heal'
+  | 'heal-all'
   | 'terminal'
   /** A node's slots go to all others. */
   | 'spread-slots'
@@ -50,9 +60,20 @@ export type Act =
   /** Asks for servers first, which run and are empty. */
   | Joining
   | { readonly do: 'sandbox'; readonly sandboxId: string; readonly port: number; readonly action: NodeAction }
+  | { readonly do: 'faults'; readonly sandboxId: string; readonly faults: readonly Fault[] }
+  | AskedFault
   /** Opens a terminal, and types a command there if there is one. */
   | { readonly do: 'terminal'; readonly node: NodeAddress; readonly command?: string }
   | { readonly do: 'check' }
+
+/** Asks for the details of a fault first. */
+export interface AskedFault {
+  readonly do: 'ask-fault'
+  readonly sandboxId: string
+  readonly about: 'links' | 'clock'
+  readonly ports: readonly number[]
+  readonly others?: readonly number[]
+}
 
 export interface Joining {
   readonly do: 'join'
@@ -67,7 +88,7 @@ export interface Choice {
   readonly act: Act
 }
 
-export type WhyNot = 'no-other-primary' | 'no-replica' | 'has-slots'
+export type WhyNot = 'no-other-primary' | 'no-replica' | 'has-slots' | FaultBar
 
 export type Action = { readonly name: ActionName; readonly act: Act } | { readonly name: ActionName; readonly whyNot: WhyNot }
 
@@ -76,6 +97,8 @@ export interface Scene {
   readonly topology: Topology
   /** False for a read-only connection, and for a picture of the past. */
   readonly mayChange: boolean
+  /** Whether its sandbox may be given faults. That is also possible while no node answers. */
+  readonly mayBreak: boolean
   /** The sandbox whose cluster it is. */
   readonly sandbox: SandboxInfo | undefined
   readonly shardOf: ReadonlyMap<string, Shard>
@@ -84,13 +107,13 @@ export interface Scene {
   readonly working: readonly Shard[]
 }
 
-export function sceneOf(topology: Topology, mayChange: boolean, sandbox?: SandboxInfo): Scene {
+export function sceneOf(topology: Topology, mayChange: boolean, sandbox?: SandboxInfo, mayBreak = mayChange): Scene {
   const nodes = new Map(topology.nodes.map((node) => [node.nodeId, node]))
   const working = topology.shards.filter(({ primaryId }) => {
     const primary = nodes.get(primaryId)
     return primary !== undefined && isWell(primary)
   })
-  return { topology, mayChange, sandbox, shardOf: shardsByNode(topology), nodes, working }
+  return { topology, mayChange, mayBreak, sandbox, shardOf: shardsByNode(topology), nodes, working }
 }
 
 export function isWell({ health }: TopologyNode): boolean {

@@ -1,6 +1,7 @@
 import type { Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
 import { type Choice, type Action, type ActionName, isGone, isWell, type Scene, slotsOf } from './action.ts'
 import { addReplica, failover, forget, grow, handOver, handSlots, plan, rebalance, removeNode, removeShard, replicate, reshard, shrink, spreadSlots } from './action-plans.ts'
+import { breakable, faultActions, healAll } from './fault-actions.ts'
 import { create, isBlank, KEY_JOBS } from './jobs.ts'
 import { nodeActions as actionsOfSandboxNode } from './node-actions.ts'
 
@@ -8,7 +9,7 @@ import { nodeActions as actionsOfSandboxNode } from './node-actions.ts'
 
 export function nodeActions(node: TopologyNode, scene: Scene): Action[] {
   const talk: Action[] = isWell(node) ? [{ name: 'terminal', act: { do: 'terminal', node: { host: node.host, port: node.port } } }] : []
-  return [...(scene.topology.kind === 'cluster' && scene.mayChange ? memberActions(node, scene) : []), ...talk, ...sandboxActions(node, scene)]
+  return [...(scene.topology.kind === 'cluster' && scene.mayChange ? memberActions(node, scene) : []), ...talk, ...sandboxActions(node, scene), ...faultActions([node.port], scene)]
 }
 
 /** What changes the node's place in its cluster. */
@@ -23,9 +24,9 @@ function memberActions(node: TopologyNode, scene: Scene): Action[] {
 }
 
 /** Stopping and starting the server itself. Only a sandbox can do that. */
-export function sandboxActions({ port }: TopologyNode, { sandbox, mayChange }: Scene): Action[] {
+export function sandboxActions({ port }: TopologyNode, { sandbox, mayBreak }: Scene): Action[] {
   const node = sandbox?.nodes.find((each) => each.port === port)
-  if (sandbox === undefined || node === undefined || !mayChange) return []
+  if (sandbox === undefined || node === undefined || !mayBreak) return []
   const hasEnded = node.status === 'stopped' || node.status === 'crashed'
   return actionsOfSandboxNode(sandbox, node).map((action) => ({ name: action === 'restart' && hasEnded ? 'sandbox-start' : `sandbox-${action}`, act: { do: 'sandbox', sandboxId: sandbox.sandboxId, port, action } }))
 }
@@ -47,9 +48,12 @@ export function clusterActions(scene: Scene): Action[] {
 /** Actions for nodes, as long as none is selected: each asks for its node first. */
 export function anyNodeActions(scene: Scene): Action[] {
   const isChangeable = scene.mayChange && scene.topology.kind === 'cluster'
-  const ofSandbox: readonly ActionName[] = scene.sandbox === undefined || !scene.mayChange ? [] : ['sandbox-start', 'sandbox-restart', 'sandbox-shutdown', 'sandbox-kill']
+  const sandbox = breakable(scene)
+  const faults = faultActions(sandbox?.nodes.slice(0, 1).map(({ port }) => port) ?? [], scene).filter((action) => 'act' in action && action.name !== 'fault-heal').map(({ name }) => name)
+  const cure = healAll(scene)
+  const ofSandbox: readonly ActionName[] = sandbox === undefined ? [] : ['sandbox-start', 'sandbox-restart', 'sandbox-shutdown', 'sandbox-kill', 'sandbox-pause', 'sandbox-resume', ...faults]
   const names: readonly ActionName[] = [...(isChangeable ? ['promote', 'spread-slots', 'remove-node', 'replicate', 'forget'] as const : []), 'terminal', ...ofSandbox]
-  return [...(isChangeable ? [addReplica(scene)] : []), ...names.map((name): Action => ({ name, act: { do: 'choose', among: () => choicesFor(name, scene) } }))]
+  return [...(isChangeable ? [addReplica(scene)] : []), ...names.map((name): Action => ({ name, act: { do: 'choose', among: () => choicesFor(name, scene) } })), ...(cure === undefined ? [] : [cure])]
 }
 
 function choicesFor(name: ActionName, scene: Scene): Choice[] {

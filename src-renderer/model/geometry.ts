@@ -10,6 +10,11 @@ export interface Box extends Point {
   readonly height: number
 }
 
+export interface Disc {
+  readonly centre: Point
+  readonly radius: number
+}
+
 /** An angle in radians, clockwise from twelve o'clock. */
 export type ClockAngle = number
 

@@ -3,13 +3,13 @@ import type { SandboxInfo, SandboxNodeInfo } from '../../src-main/contract/model
 
 export type NodeAction = CallArgument<'sandbox.node'>['action']
 
-/** What can be done to a sandbox's node as it is now, the most usual first. Built-in nodes share a process, so they can't be paused. */
-export function nodeActions({ status, engine }: Pick<SandboxInfo, 'status' | 'engine'>, node: SandboxNodeInfo): readonly NodeAction[] {
+/** What can be done to a sandbox's node as it is now, the most usual first. */
+export function nodeActions({ status }: Pick<SandboxInfo, 'status'>, node: SandboxNodeInfo): readonly NodeAction[] {
   if (status !== 'ready' || node.status === 'starting') return []
   const removal: readonly NodeAction[] = node.membership === 'member' ? [] : ['remove']
   if (node.status === 'paused') return ['resume', 'kill', ...removal]
   if (node.status !== 'running') return ['restart', ...removal]
-  return ['restart', 'shutdown', 'kill', ...(engine === 'embedded' ? [] : ['pause'] as const), ...removal]
+  return ['restart', 'shutdown', 'kill', 'pause', ...removal]
 }
 
 /** How many replicas a further primary gets: as many as the others have. */

@@ -14,6 +14,19 @@ export function formatSeconds(seconds: number): string {
   return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`
 }
 
+/** A stopwatch's reading: `2,517 ms`, `−40 ms`. */
+export function formatMs(durationMs: number): string {
+  return `${formatCount(Math.round(durationMs)).replace('-', '−')} ms`
+}
+
+const TIME_UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], ['s', 1000]] as const
+
+/** A time that somebody has chosen, in the largest unit that needs no rounding: `1,500 ms`, `90 s`, `2 d`. */
+export function formatExactly(durationMs: number): string {
+  const [unit, unitMs] = TIME_UNITS.find(([, each]) => durationMs >= each && durationMs % each === 0) ?? ['ms', 1]
+  return `${formatCount(Math.round(durationMs / unitMs))} ${unit}`
+}
+
 const SIZE_UNITS = ['B', 'KB', 'MB', 'GB', 'TB'] as const
 
 /** Bytes in units of 1024: `0 B`, `1.5 KB`. */

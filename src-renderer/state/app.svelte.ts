@@ -1,7 +1,7 @@
 import { createContext } from 'svelte'
 import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
-import type { AppInfo, ConnectionInfo, NodeAddress, SandboxInfo } from '../../src-main/contract/model.ts'
+import type { AppInfo, ConnectionInfo, Fault, NodeAddress, SandboxInfo } from '../../src-main/contract/model.ts'
 import type { Bridge, LinkStatus } from '../bridge.ts'
 import { type NodeAction, replicasEach } from '../model/node-actions.ts'
 import { asPast } from '../model/past-picture.ts'
@@ -75,7 +75,7 @@ export class App {
   readonly schemes: Schemes
   readonly proxy: ProxyDesk
   readonly deploy: Deploy
-  readonly drills = new Drills()
+  readonly drills: Drills
   readonly gossip: Gossip
   readonly trials = new Trials()
   info = $state.raw<AppInfo | undefined>(undefined)
@@ -111,6 +111,7 @@ export class App {
     this.schemes = new Schemes(bridge)
     this.proxy = new ProxyDesk(bridge)
     this.deploy = new Deploy(bridge)
+    this.drills = new Drills(bridge, this.notices)
     this.gossip = new Gossip(bridge)
     bridge.onLink((status) => {
       this.link = status
@@ -141,6 +142,12 @@ export class App {
     const { topology } = this
     const isSilent = this.connections.selected?.status === 'broken'
     return this.timeLine.pictureOf(this.connections.selectedId) ?? (isSilent && topology !== undefined ? asPast(topology) : topology)
+  }
+
+  /** The sandbox whose faults belong to the topology that is shown. Those of the past are not known. */
+  get shownSandbox(): SandboxInfo | undefined {
+    const { selectedId } = this.connections
+    return selectedId === undefined || this.timeLine.pictureOf(selectedId) !== undefined ? undefined : this.sandboxes.ofConnection(selectedId)
   }
 
   /** @returns whether it started; `sandboxes.failure` says why not */
@@ -188,6 +195,13 @@ export class App {
   async actOnSandboxNode(sandboxId: string, port: number, action: NodeAction): Promise<void> {
     const result = await this.sandboxes.actOnNode(sandboxId, port, action)
     if (!result.ok) this.notices.fail(result)
+  }
+
+  async causeFaults(sandboxId: string, faults: readonly Fault[]): Promise<void> {
+    for (const fault of faults) {
+      const result = await this.sandboxes.cause(sandboxId, fault)
+      if (!result.ok) return this.notices.fail(result)
+    }
   }
 
   async #proposeWithNodes({ sandboxId, connectionId }: SandboxInfo, count: number, wantedFor: (nodes: NodeAddress[]) => WantedChange): Promise<void> {
@@ -264,8 +278,11 @@ export class App {
     if (connection === undefined) return
     // Which primary a terminal follows is known only with the topology.
     if (connection.kind === 'sentinel') await this.topologies.load(connectionId)
+    const { isSpread } = this.layout
     if (!this.terminals.hasTabFor(connectionId)) this.openTerminal(connection)
     else this.terminals.showFor(connectionId)
+    // Nobody has asked for this terminal.
+    this.layout.isSpread = isSpread
     await Promise.all([this.topologies.load(connectionId), this.traces.load(connectionId), this.changes.load(connectionId)])
   }
 
@@ -334,6 +351,7 @@ export class App {
     const [info] = await Promise.all([this.bridge.call('app.info', {}), this.sandboxes.refresh(), this.connections.refresh()])
     if (info.ok) this.info = info.value
     void this.clientRedirects.resume()
+    void this.drills.load()
     const visit = this.#isFirstLoad ? recallVisit() : undefined
     this.#isFirstLoad = false
     if (visit !== undefined) this.#returnTo(visit)

@@ -86,7 +86,7 @@ function placeAt({ x, y }: Point): string | undefined {
 }
 
 /** The browser reports a click after a drag that ends on the element where it began, or on one around both. */
-function dropNextClick(): void {
+export function dropNextClick(): void {
   const listening = new AbortController()
   addEventListener('click', (event) => event.stopPropagation(), { capture: true, signal: listening.signal })
   setTimeout(() => listening.abort())

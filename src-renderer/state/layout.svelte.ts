@@ -1,4 +1,5 @@
 import type { Result } from '../../src-main/contract/errors.ts'
+import type { AskedFault } from '../model/action.ts'
 import type { Question } from './palette-command.ts'
 import { recall, recallNumber, remember } from './remembered.ts'
 
@@ -45,16 +46,19 @@ export class Layout {
   dockTab = $state<DockTab>('terminal')
   topologyMode = $state<TopologyMode>(recall('topologyMode', TOPOLOGY_MODES) ?? 'graph')
   timeLineShown = $state(recall('timeLine', ['yes', 'no'] as const) !== 'no')
-  inspectorShown = $state(recall('inspectorShown', ['yes', 'no'] as const) !== 'no')
-  dockShown = $state(true)
+  /** While a page takes the room of the dock and the inspector. Asking for either ends it. */
+  isSpread = $state(false)
+  #inspectorShown = $state(recall('inspectorShown', ['yes', 'no'] as const) !== 'no')
+  #dockShown = $state(true)
   sizes = $state<Record<Pane, number>>({ rail: initialSize('rail'), inspector: initialSize('inspector'), dock: initialSize('dock') })
   windowWidth = $state(innerWidth)
   /** Whether the user has opened the inspector in a narrow window without selecting anything. */
   inspectorAsked = $state(false)
-  dialog = $state<'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | undefined>(undefined)
+  dialog = $state<'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | 'fault' | undefined>(undefined)
   /** What the palette asks while `dialog` is 'question'. */
   question = $state.raw<Question | undefined>(undefined)
   confirmation = $state.raw<Confirmation | undefined>(undefined)
+  askedFault = $state.raw<AskedFault | undefined>(undefined)
   /** What the connect dialog begins with. */
   connectStart = $state.raw<ConnectStart>({})
   /** Files with saved connections, which the exchange dialog imports as it opens. */
@@ -64,13 +68,27 @@ export class Layout {
     return this.windowWidth < NARROW_WIDTH_PX
   }
 
+  get inspectorShown(): boolean {
+    return this.#inspectorShown && !this.isSpread
+  }
+
+  get dockShown(): boolean {
+    return this.#dockShown && !this.isSpread
+  }
+
+  set dockShown(shown: boolean) {
+    this.#dockShown = shown
+    if (shown) this.isSpread = false
+  }
+
   resize(pane: Pane, size: number): void {
     this.sizes[pane] = clampSize(pane, size)
     remember(`size.${pane}`, this.sizes[pane])
   }
 
   showInspector(shown: boolean): void {
-    this.inspectorShown = shown
+    this.#inspectorShown = shown
+    if (shown) this.isSpread = false
     if (!this.narrow) remember('inspectorShown', shown ? 'yes' : 'no')
   }
 
@@ -98,6 +116,11 @@ export class Layout {
   ask(question: Question): void {
     this.question = question
     this.dialog = 'question'
+  }
+
+  askFault(asked: AskedFault): void {
+    this.askedFault = asked
+    this.dialog = 'fault'
   }
 
   importTexts(texts: readonly string[]): void {

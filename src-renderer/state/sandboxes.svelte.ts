@@ -1,5 +1,5 @@
 import type { CallArgument } from '../../src-main/contract/contract.ts'
-import type { ConnectionInfo, NodeAddress, SandboxInfo, SandboxProgress } from '../../src-main/contract/model.ts'
+import type { ConnectionInfo, Fault, NodeAddress, SandboxInfo, SandboxProgress } from '../../src-main/contract/model.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { Bridge } from '../bridge.ts'
 import type { NodeAction } from '../model/node-actions.ts'
@@ -75,6 +75,10 @@ export class Sandboxes {
   /** Stops, starts or freezes a node, or removes one that is no member. {@link nodeActions} says what is possible. */
   actOnNode(sandboxId: string, port: number, action: NodeAction): Promise<Result<null>> {
     return this.#bridge.call('sandbox.node', { sandboxId, port, action })
+  }
+
+  cause(sandboxId: string, fault: Fault): Promise<Result<null>> {
+    return this.#bridge.call('sandbox.fault', { sandboxId, fault } as CallArgument<'sandbox.fault'>)
   }
 
   ofConnection(connectionId: string): SandboxInfo | undefined {

@@ -1,6 +1,8 @@
 export type Selected =
   | { readonly kind: 'none' }
   | { readonly kind: 'node'; readonly nodeId: string }
+  /** Nodes of a sandbox that a fault is to hit together. Sentinels can be among them. */
+  | { readonly kind: 'ports'; readonly ports: readonly number[] }
   | { readonly kind: 'shard'; readonly letter: string }
   | { readonly kind: 'trace'; readonly traceId: number }
   /** The trial that is under way. */
@@ -12,6 +14,10 @@ export class Selection {
 
   node(nodeId: string): void {
     this.current = { kind: 'node', nodeId }
+  }
+
+  ports(ports: readonly number[]): void {
+    this.current = { kind: 'ports', ports }
   }
 
   shard(letter: string): void {
@@ -28,6 +34,10 @@ export class Selection {
 
   clear(): void {
     this.current = { kind: 'none' }
+  }
+
+  hasPort(port: number): boolean {
+    return this.current.kind === 'ports' && this.current.ports.includes(port)
   }
 
   isNode(nodeId: string): boolean {

@@ -8,6 +8,7 @@
   import ChangeStrip from './change/ChangeStrip.svelte'
   import DeployView from './deploy/DeployView.svelte'
   import DrillsView from './drills/DrillsView.svelte'
+  import DrillStrip from './drills/DrillStrip.svelte'
   import LabView from './lab/LabView.svelte'
   import { PALETTE_KEYS } from './palette/shortcuts.ts'
   import ProxyView from './proxy/ProxyView.svelte'
@@ -27,8 +28,10 @@
     { id: 'deploy', label: app.messages.tabs.deploy, icon: 'box' },
     { id: 'drills', label: app.messages.tabs.drills, icon: 'alert' },
   ])
+  // A set of nodes has its menu, and the graph must not move while the user adds to it.
+  const isDetailed = $derived(app.selection.current.kind !== 'none' && app.selection.current.kind !== 'ports')
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
-  const inspectorWithin = $derived(layout.narrow && layout.view === 'topology' && (layout.inspectorAsked || app.selection.current.kind !== 'none') && app.connections.selected !== undefined)
+  const inspectorWithin = $derived(layout.narrow && layout.view === 'topology' && (layout.inspectorAsked || isDetailed) && app.connections.selected !== undefined)
   const inspectorShown = $derived(layout.narrow ? inspectorWithin : layout.inspectorShown)
   const isMarked = $derived.by(() => {
     const { environment = 'none', via } = app.connections.selected ?? {}
@@ -71,6 +74,7 @@
   </div>
 </header>
 <ChangeStrip />
+{#if layout.view !== 'drills'}<DrillStrip />{/if}
 <div class="row">
   <div class="view" id="view-panel" role="tabpanel" aria-label={app.messages.tabs[layout.view]}>
     {#if layout.view === 'lookup'}
@@ -141,13 +145,26 @@
     }
   }
 
-  @container top (width < 860px) {
+  @container top (width < 960px) {
     header :global([role='tab']) {
       padding: 0 10px;
     }
 
-    header :global([role='tab'] svg),
     .marked .palette kbd {
+      display: none;
+    }
+  }
+
+  @container top (width < 860px) {
+    header :global([role='tab']) {
+      padding: 0 7px;
+    }
+
+    header :global([role='tab']::after) {
+      inset-inline: 7px;
+    }
+
+    header :global([role='tab'] svg) {
       display: none;
     }
   }

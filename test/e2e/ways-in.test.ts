@@ -135,9 +135,11 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
     await lookAt('review-example')
   })
 
-  it('five tabs leave room for the mark of production', { timeout: 60_000 }, async () => {
+  it('six tabs leave room for the marks of production and read-only', { timeout: 60_000 }, async () => {
     await connectTo(page, ports[1]!, 'shop')
-    const [badge, tab] = [await page.getByTestId('environment-badge').boundingBox(), await page.getByTestId('tab-deploy').boundingBox()]
+    if ((await page.getByTestId('read-only-switch').getAttribute('aria-pressed')) === 'false') await page.getByTestId('read-only-switch').click()
+    await expect.poll(() => page.getByTestId('read-only-switch').getAttribute('aria-pressed'), WAIT).toBe('true')
+    const [badge, tab] = [await page.getByTestId('environment-badge').boundingBox(), await page.getByTestId('tab-drills').boundingBox()]
     await screenshot(page, `ways-production-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
     expect(badge!.x).toBeGreaterThan(tab!.x + tab!.width)
   })

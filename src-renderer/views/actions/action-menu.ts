@@ -1,31 +1,38 @@
 import { actionText } from '../../i18n/action-words.ts'
+import { portsText } from '../../i18n/fault-words.ts'
 import type { Point } from '../../model/geometry.ts'
 import type { Action, ActionName } from '../../model/action.ts'
 import { nodeActions, shardActions } from '../../model/actions.ts'
+import { linkActions, setActions } from '../../model/fault-actions.ts'
 import { formatAddress } from '../../model/shard-groups.ts'
 import type { App } from '../../state/app.svelte.ts'
 import type { MenuEntry } from '../../state/menu.svelte.ts'
 import { ACTION_ICONS } from './action-icons.ts'
 import { runAction, sceneIn } from './run-action.ts'
 
-/** A node or a shard. */
-export type Subject = { readonly nodeId: string } | { readonly letter: string }
+/** A node or a shard; in a sandbox also a set of nodes, or the link between two. */
+export type Subject = { readonly nodeId: string } | { readonly letter: string } | { readonly ports: readonly number[] } | { readonly link: readonly [number, number] }
 
 /** A line is drawn above them. */
-const APART: ReadonlySet<ActionName> = new Set(['remove-node', 'remove-shard', 'terminal', 'sandbox-start', 'sandbox-restart', 'sandbox-resume'])
+const APART: ReadonlySet<ActionName> = new Set(['remove-node', 'remove-shard', 'terminal', 'sandbox-start', 'sandbox-restart', 'sandbox-resume', 'fault-cut', 'fault-heal'])
 
 export function actionsOf(subject: Subject, app: App): { readonly label: string; readonly actions: readonly Action[] } | undefined {
   const scene = sceneIn(app)
   if (scene === undefined) return undefined
+  if ('link' in subject) return { label: app.messages.faults.link(...subject.link), actions: linkActions(...subject.link, scene) }
+  if ('ports' in subject) return { label: portsText(subject.ports, app.messages), actions: setActions(subject.ports, scene) }
   if ('nodeId' in subject) {
     const node = scene.nodes.get(subject.nodeId)
+    const { current } = app.selection
+    // A node that is selected with others stands for them all.
+    if (node !== undefined && current.kind === 'ports' && current.ports.includes(node.port)) return actionsOf({ ports: current.ports }, app)
     return node && { label: formatAddress(node), actions: nodeActions(node, scene) }
   }
   const shard = scene.topology.shards.find(({ letter }) => letter === subject.letter)
   return shard && { label: app.messages.inspector.shard(shard.letter), actions: shardActions(shard, scene) }
 }
 
-/** Opens the menu of a node or a shard. @param more entries that only this place has */
+/** Opens the menu of a subject. @param more entries that only this place has */
 export function openActionMenu(subject: Subject, at: Point, opener: Element, app: App, more: readonly Action[] = []): void {
   const found = actionsOf(subject, app)
   if (found !== undefined) app.menu.open({ label: found.label, entries: [...more, ...found.actions].map((action) => entryOf(action, found.label, app)), at, opener })

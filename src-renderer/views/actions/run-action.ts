@@ -1,4 +1,5 @@
 import type { NodeAddress } from '../../../src-main/contract/model.ts'
+import { faultText } from '../../i18n/fault-words.ts'
 import { parseAddressList } from '../../model/address-input.ts'
 import type { Act, Choice, Action, Joining, Scene } from '../../model/action.ts'
 import { sceneOf } from '../../model/action.ts'
@@ -13,7 +14,8 @@ export function sceneIn(app: App): Scene | undefined {
   const { topology, connections, timeLine, sandboxes } = app
   const connection = connections.selected
   if (topology === undefined || connection === undefined) return undefined
-  return sceneOf(topology, !connection.readOnly && connection.status === 'open' && timeLine.pictureOf(connection.connectionId) === undefined, sandboxes.ofConnection(connection.connectionId))
+  const mayBreak = !connection.readOnly && timeLine.pictureOf(connection.connectionId) === undefined
+  return sceneOf(topology, mayBreak && connection.status === 'open', sandboxes.ofConnection(connection.connectionId), mayBreak)
 }
 
 /** Shows the plan of an action, after asking for what is missing, or does what changes no cluster. */
@@ -33,6 +35,10 @@ export function run(act: Act, app: App, title: string): void {
       return talkTo(act, app)
     case 'sandbox':
       return actOnNode(act, app)
+    case 'faults':
+      return causeFaults(act, app)
+    case 'ask-fault':
+      return app.layout.askFault(act)
     case 'check':
       return check(app)
   }
@@ -96,13 +102,25 @@ function talkTo({ node, command }: Extract<Act, { do: 'terminal' }>, app: App): 
   else app.typeAt(connection, node, command)
 }
 
-/** A killed node loses what only it has, unless its sandbox keeps all data. */
 function actOnNode({ sandboxId, port, action }: Extract<Act, { do: 'sandbox' }>, app: App): void {
   const run = (): void => void app.actOnSandboxNode(sandboxId, port, action)
-  const sandbox = app.sandboxes.list.find((each) => each.sandboxId === sandboxId)
-  if (sandbox?.keepsData !== false || action !== 'kill') return run()
+  if (action !== 'kill' || !killLosesKeys(sandboxId, app)) return run()
   const text = app.messages.nodeActions[action]
   app.layout.confirm({ title: `${text}${app.messages.app.colon}${port}`, lead: app.messages.actions.losesKeys, action: text, run })
+}
+
+function causeFaults({ sandboxId, faults }: Extract<Act, { do: 'faults' }>, app: App): void {
+  const run = (): void => void app.causeFaults(sandboxId, faults)
+  const grave = faults.find(({ kind }) => kind === 'restart-empty' || (kind === 'kill' && killLosesKeys(sandboxId, app)))
+  if (grave === undefined) return run()
+  const { actions, nodeActions, faults: text } = app.messages
+  const words = grave.kind === 'kill' ? { lead: actions.losesKeys, action: nodeActions.kill } : { lead: text.emptyLead, action: nodeActions.restart }
+  app.layout.confirm({ title: faultText(grave, app.messages), ...words, run })
+}
+
+/** A killed node loses what only it has, unless its sandbox keeps all data. The sandbox of a drill is there for that. */
+function killLosesKeys(sandboxId: string, { sandboxes, drills }: App): boolean {
+  return sandboxes.list.find((each) => each.sandboxId === sandboxId)?.keepsData === false && drills.runIn(sandboxId) === undefined
 }
 
 /** The inspector shows what a check finds while nothing is selected. */

@@ -6,6 +6,7 @@
   import { getApp } from '../../state/app.svelte.ts'
   import ClusterDetails from './ClusterDetails.svelte'
   import NodeDetails from './NodeDetails.svelte'
+  import SetDetails from './SetDetails.svelte'
   import ShardDetails from './ShardDetails.svelte'
   import TraceDetails from './TraceDetails.svelte'
   import TrialDetails from './TrialDetails.svelte'
@@ -20,7 +21,7 @@
   const trace = $derived(selected.kind === 'trace' ? app.traces.of(connection?.connectionId).traces.find((each) => each.id === selected.traceId) : undefined)
   const trial = $derived(connection === undefined ? undefined : app.trials.of(connection.connectionId))
   const shownTrial = $derived(selected.kind === 'trial' ? trial : undefined)
-  const title = $derived(shownTrial ? trialWords(shownTrial.id, app.messages).title : node ? text.node : shard ? text.shard(shard.letter) : trace ? text.trace : topology === undefined || topology.kind === 'cluster' ? text.cluster : app.messages.connect.kind[topology.kind])
+  const title = $derived(shownTrial ? trialWords(shownTrial.id, app.messages).title : selected.kind === 'ports' && selected.ports.length > 1 ? app.messages.faults.nodeCount(selected.ports.length) : node || selected.kind === 'ports' ? text.node : shard ? text.shard(shard.letter) : trace ? text.trace : topology === undefined || topology.kind === 'cluster' ? text.cluster : app.messages.connect.kind[topology.kind])
 </script>
 
 <aside aria-label={text.label} data-testid="inspector">
@@ -40,6 +41,8 @@
       <EmptyState icon="sidebar" title={text.label} hint={text.empty} />
     {:else if node}
       <NodeDetails {node} {topology} {connection} shard={shardOf(topology, node.nodeId)} />
+    {:else if selected.kind === 'ports'}
+      <SetDetails ports={selected.ports} />
     {:else if shard}
       <ShardDetails {shard} {topology} />
     {:else if shownTrial}

@@ -74,6 +74,7 @@
   </header>
   <p class="health {look.tone}"><HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span><Term term={node.health} text={words.health[node.health]} />{node.reason === undefined ? '' : app.messages.app.colon + troubleText(node, app.messages)}</span>{:else}{health}{/if}</p>
   <ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
+  {#if app.shownSandbox !== undefined && !connection.readOnly}<small>{app.messages.faults.hint}</small>{/if}
   <FactList {facts} />
   {#if isCluster}
     <div class="id">
@@ -88,6 +89,11 @@
 </div>
 
 <style>
+  small {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
   .stack {
     display: grid;
     gap: var(--space-4);

@@ -6,12 +6,13 @@ import { ACTION_ICONS } from '../actions/action-icons.ts'
 import { runAction, sceneIn } from '../actions/run-action.ts'
 import { terminalCommands } from '../terminal/terminal-commands.ts'
 import type { PaletteCommand } from '../../state/palette-command.ts'
+import { drillCommands, drillStepCommands } from './drill-commands.ts'
 import { lessonCommands, stepCommands } from './lesson-commands.ts'
 import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
 
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
-  return [...stepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...actionCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...lessonCommands(app), ...appearanceCommands(app)]
+  return [...stepCommands(app), ...drillStepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...actionCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...lessonCommands(app), ...appearanceCommands(app)]
 }
 
 function clusterCommands(app: App): PaletteCommand[] {
@@ -64,6 +65,7 @@ function placeCommands(app: App): PaletteCommand[] {
     ...(connection === undefined ? [] : (['views', 'history'] as const).map((mode) => ({ name: mode === 'views' ? text.showViews : text.showHistory, icon: 'topology' as const, run: () => showMode(app, mode) }))),
     ...(connection === undefined || connection.kind === 'cluster' ? [] : [{ name: app.messages.trials.offer, icon: 'play' as const, run: () => showTrials(app) }]),
     ...wayCommands(app),
+    ...drillCommands(app),
     { name: text.lookUpKey, icon: 'key', keys: keyName('2'), run: () => (layout.view = 'lookup') },
     {
       name: text.focusTerminal,

@@ -22,12 +22,14 @@
   let chain = $state(wanted.chain ?? false)
   let port = $state<number | undefined>(wanted.port)
   let engine = $state<'embedded' | 'redis-server' | 'valkey-server'>(wanted.engine ?? 'embedded')
+  let relay = $state(wanted.relay ?? false)
   let tried = $state(false)
   const failure = $derived(tried && !app.sandboxes.starting ? app.sandboxes.failure : undefined)
   const hasShards = $derived(mode === 'cluster' || mode === 'empty')
   const replicas = $derived(replicasTyped ?? (hasShards ? 1 : 2))
   const total = $derived((hasShards ? masters || 0 : 1) * (1 + (replicas || 0)) + (mode === 'sentinel' ? SENTINELS : 0))
   const engines = $derived(app.info?.engines ?? (['embedded'] as const))
+  const mayRelay = $derived(engine !== 'embedded' && ['linux', 'win32'].includes(app.info?.platform ?? ''))
   const nameInvalid = $derived(name !== '' && !NAME.test(name))
 
   function submit(event: SubmitEvent) {
@@ -35,7 +37,7 @@
     if (nameInvalid) return
     tried = true
     const shape = hasShards ? { masters } : mode === 'replication' ? { chain } : {}
-    void start({ mode, ...shape, replicas, engine, ...(name === '' ? {} : { name }), ...(port === undefined || port === null ? {} : { port }) })
+    void start({ mode, ...shape, replicas, engine, ...(mayRelay && relay ? { relay } : {}), ...(name === '' ? {} : { name }), ...(port === undefined || port === null ? {} : { port }) })
   }
 
   /** Clears the failure when the dialog closes, so that the page behind it does not show it. */
@@ -54,7 +56,7 @@
 </script>
 
 <Dialog title={text.optionsTitle} testId="start-dialog" onclose={leave}>
-  <form onsubmit={submit}>
+  <form class:long={engine !== 'embedded'} onsubmit={submit}>
     <label class="field">
       <span>{text.name}</span>
       <input class="input" placeholder={text.namePlaceholder} bind:value={name} aria-invalid={nameInvalid || failure?.about === 'name'} autocomplete="off" spellcheck="false" />
@@ -93,6 +95,9 @@
         </label>
       {/each}
     </fieldset>
+    {#if engine !== 'embedded'}
+      <label class="check"><input type="checkbox" name="relay" disabled={!mayRelay} bind:checked={relay} /><span><strong>{app.messages.faults.relay}</strong><br />{app.messages.faults.relayHint}</span></label>
+    {/if}
     {#if failure !== undefined && failure.about !== 'name' && failure.about !== 'port'}<Failure {failure} testId="start-dialog-error" />{/if}
     <footer>
       <span>{text.total(total)}</span>
@@ -106,6 +111,12 @@
   form {
     display: grid;
     gap: var(--space-4);
+  }
+
+  @media (height < 800px) {
+    .long {
+      gap: var(--space-2);
+    }
   }
 
   .row {

@@ -16,6 +16,8 @@
   import { formatShare } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { openActionMenu } from '../actions/action-menu.ts'
+  import FaultLayer from '../faults/FaultLayer.svelte'
+  import { pickNode } from '../faults/picking.ts'
   import NodeSearchBar from './NodeSearchBar.svelte'
   import { TraceShow } from './trace-show.svelte.ts'
 
@@ -30,7 +32,7 @@
   let view = $state.raw<DenseView>(WHOLE)
   let hovered = $state.raw<{ readonly text: string; readonly at: Point } | undefined>(undefined)
   let cursor = $state(0)
-  let grip: { readonly start: Point; last: Point; moved: boolean } | undefined
+  let grip: { readonly start: Point; readonly isLasso: boolean; last: Point; moved: boolean } | undefined
 
   const layout = $derived(denseLayout(groupByShard(topology), size))
   const nodes = $derived(new Map(topology.nodes.map((node) => [node.nodeId, node])))
@@ -39,6 +41,7 @@
   const fitting = $derived(app.nodeSearch.isOn ? new Set(topology.nodes.filter((node) => nodeFits(node, shards.get(node.nodeId), app.nodeSearch)).map((node) => node.nodeId)) : undefined)
   const troubledCount = $derived(topology.nodes.filter((node) => node.health !== 'ok' && node.health !== 'unknown').length)
   const moves = $derived(slotMoves(topology).map((move) => [move.fromNodeId, move.toNodeId] as const))
+  const places = $derived(new Map(app.shownSandbox === undefined ? [] : layout.tiles.flatMap((tile) => tile.nodes.map((node) => [nodes.get(node.nodeId)?.port ?? 0, nodeShown(view, tile, node)] as const))))
   const ink = $derived.by((): DenseInk => {
     void app.theme.shown
     const style = getComputedStyle(document.documentElement)
@@ -85,18 +88,23 @@
     return `${words.nodeLabel(formatAddress(node), words.role[node.role], shards.get(nodeId)?.letter ?? '', words.health[node.health])}${node.reason === undefined ? '' : ` · ${troubleText(node, app.messages)}`}`
   }
 
+  /** Once the picture is zoomed, dragging moves it, and the lasso needs Shift. */
+  function beginsLasso({ shiftKey }: PointerEvent): boolean {
+    return app.shownSandbox !== undefined && (shiftKey || view.zoom === 1)
+  }
+
   function press(event: PointerEvent & { currentTarget: HTMLElement }) {
     if (event.button === 2) return
     const at = pointOf(event)
     event.currentTarget.setPointerCapture(event.pointerId)
-    grip = { start: at, last: at, moved: false }
+    grip = { start: at, isLasso: beginsLasso(event), last: at, moved: false }
   }
 
   function move(event: PointerEvent & { currentTarget: HTMLElement }) {
     const at = pointOf(event)
     if (grip !== undefined) {
       grip.moved ||= Math.hypot(at.x - grip.start.x, at.y - grip.start.y) > DRAG_FROM_PX
-      if (grip.moved) view = panDense(view, at.x - grip.last.x, at.y - grip.last.y, size)
+      if (grip.moved && !grip.isLasso) view = panDense(view, at.x - grip.last.x, at.y - grip.last.y, size)
       grip.last = at
     }
     const node = grip?.moved === true ? undefined : hitDense(layout, view, at)?.node
@@ -111,7 +119,8 @@
     const hit = hitDense(layout, view, pointOf(event))
     if (hit === undefined) return app.selection.clear()
     cursor = layout.tiles.indexOf(hit.tile)
-    if (hit.node !== undefined) app.selection.node(hit.node.nodeId)
+    const node = nodes.get(hit.node?.nodeId ?? '')
+    if (node !== undefined) pickNode(node, event, app)
   }
 
   /** The menu of what is under the pointer, or by keyboard of what is selected. */
@@ -125,6 +134,7 @@
   function openMenuOfSelected(opener: Element) {
     const { left, top } = opener.getBoundingClientRect()
     const { current } = app.selection
+    if (current.kind === 'ports') return openActionMenu({ ports: current.ports }, { x: left, y: top }, opener, app)
     const tile = layout.tiles.find(({ letter, nodes: members }) => (current.kind === 'shard' ? letter === current.letter : members.some((node) => app.selection.isNode(node.nodeId))))
     const node = tile?.nodes.find(({ nodeId }) => app.selection.isNode(nodeId)) ?? tile?.nodes[0]
     if (tile === undefined || node === undefined) return
@@ -183,25 +193,28 @@
   <button type="button" class="icon-button" aria-label={text.zoomIn} title={text.zoomIn} data-testid="dense-zoom-in" onclick={() => zoom(STEP_ZOOM)}><Icon name="plus" size={14} /></button>
   <button type="button" class="icon-button" title={text.hint} onclick={() => (view = WHOLE)}>{text.fit}</button>
 </div>
-<PaintedMap
-  label={text.label(topology.nodes.length, topology.shards.length)}
-  {spoken}
-  tip={hovered}
-  {paint}
-  onresized={(next) => (size = next)}
-  isDragged
-  data-testid="dense-graph"
-  data-nodes={layout.tiles.reduce((sum, tile) => sum + tile.nodes.length, 0)}
-  data-troubled={troubledCount}
-  onpointerdown={press}
-  onpointermove={move}
-  onpointerup={release}
-  onpointercancel={() => (grip = undefined)}
-  onpointerleave={() => (hovered = undefined)}
-  onwheel={wheel}
-  onkeydown={steer}
-  {@attach opensMenu((at, opener, event) => (event instanceof KeyboardEvent ? openMenuOfSelected(opener) : openMenu(at, opener)))}
-/>
+<div class="picture">
+  <PaintedMap
+    label={text.label(topology.nodes.length, topology.shards.length)}
+    {spoken}
+    tip={hovered}
+    {paint}
+    onresized={(next) => (size = next)}
+    isDragged
+    data-testid="dense-graph"
+    data-nodes={layout.tiles.reduce((sum, tile) => sum + tile.nodes.length, 0)}
+    data-troubled={troubledCount}
+    onpointerdown={press}
+    onpointermove={move}
+    onpointerup={release}
+    onpointercancel={() => (grip = undefined)}
+    onpointerleave={() => (hovered = undefined)}
+    onwheel={wheel}
+    onkeydown={steer}
+    {@attach opensMenu((at, opener, event) => (event instanceof KeyboardEvent ? openMenuOfSelected(opener) : openMenu(at, opener)))}
+  />
+  <FaultLayer {places} {beginsLasso} />
+</div>
 
 <style>
   .tools {
@@ -215,6 +228,14 @@
   .tools > :global(.search) {
     flex: 1 1 auto;
     padding-bottom: 0;
+  }
+
+  .picture {
+    position: relative;
+    display: flex;
+    flex: 1;
+    min-height: 0;
+    overflow: hidden;
   }
 
   .troubled {

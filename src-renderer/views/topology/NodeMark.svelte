@@ -12,6 +12,7 @@
   import type { NodeBox } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { openActionMenu } from '../actions/action-menu.ts'
+  import { pickNode } from '../faults/picking.ts'
 
   interface Props {
     node: TopologyNode
@@ -67,9 +68,9 @@
     return labelWidth(whole) <= box.width - CARD_ROOM ? whole : detail
   })
 
-  function select(event: Event) {
+  function select(event: MouseEvent | KeyboardEvent) {
     event.stopPropagation()
-    app.selection.node(node.nodeId)
+    pickNode(node, event, app)
   }
 
   function openTerminal() {
@@ -94,7 +95,7 @@
   role="button"
   tabindex="0"
   aria-label={label}
-  aria-pressed={app.selection.isNode(node.nodeId)}
+  aria-pressed={app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
   data-testid="node-{node.port}"
   data-role={node.role}
   data-shard={shard?.letter}
@@ -132,6 +133,7 @@
   .node {
     cursor: pointer;
     outline: none;
+    user-select: none;
     transition:
       transform var(--glide) var(--ease),
       opacity var(--smooth);

@@ -7,6 +7,7 @@
   import { layoutTopology } from '../../model/ring-or-grid.ts'
   import type { NodeBox } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import FaultLayer from '../faults/FaultLayer.svelte'
   import HopPath from './HopPath.svelte'
   import MoveEdges from './MoveEdges.svelte'
   import NodeMark from './NodeMark.svelte'
@@ -33,6 +34,7 @@
   const shards = $derived(shardsByNode(topology))
   const portTells = $derived(new Set(topology.nodes.map(({ port }) => port)).size === topology.nodes.length)
   const edges = $derived(moveEdges(slotMoves(topology), layout))
+  const places = $derived(new Map(boxes.map(({ nodeId, x, y, width, height }) => [nodes.get(nodeId)?.port ?? 0, { x, y, width, height }])))
 
   const show = new TraceShow()
   $effect(() => {
@@ -78,11 +80,13 @@
         <HopPath {legs} {live} client={layout.client} />
       {/key}
     </svg>
+    <FaultLayer {places} disc={layout.ring && { centre: layout.ring.centre, radius: layout.ring.outerRadius }} />
   {/if}
 </div>
 
 <style>
   .canvas {
+    position: relative;
     flex: 1;
     min-height: 0;
     overflow: auto;

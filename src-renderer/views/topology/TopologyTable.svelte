@@ -12,9 +12,12 @@
   import { visibleRows } from '../../model/row-window.ts'
   import { formatAddress, groupByShard, isFormerPrimary } from '../../model/shard-groups.ts'
   import { formatShare, formatSlotRanges } from '../../model/slot-ranges.ts'
+  import { marksByPort } from '../../model/standing-faults.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ActionButton from '../actions/ActionButton.svelte'
   import { openActionMenu } from '../actions/action-menu.ts'
+  import FaultMarks from '../faults/FaultMarks.svelte'
+  import { pickNode } from '../faults/picking.ts'
   import NodeSearchBar from './NodeSearchBar.svelte'
 
   const { topology }: { topology: Topology } = $props()
@@ -32,6 +35,8 @@
     }),
   )
 
+  const marks = $derived(app.shownSandbox && marksByPort(app.shownSandbox))
+  const wanted = $derived(app.drills.duePorts(app.shownSandbox?.sandboxId))
   const isCluster = $derived(topology.kind === 'cluster')
   const columnCount = $derived(isCluster ? 11 : 10)
   const rows = $derived(app.nodeSearch.isOn ? all.filter(({ node, shard }) => nodeFits(node, shard, app.nodeSearch)) : all)
@@ -76,13 +81,14 @@
       {#if seen.first > 0}<tr class="gap" aria-hidden="true" style:height="{seen.first * ROW_HEIGHT}px"><td colspan={columnCount}></td></tr>{/if}
       {#each rows.slice(seen.first, seen.end) as { node, shard, leads, firstOfShard }, index (node.nodeId)}
         {@const ranges = shard && leads ? formatSlotRanges(shard.slotRanges, 3) : undefined}
-        <tr aria-rowindex={seen.first + index + 2} class:first={firstOfShard} class:selected={app.selection.isNode(node.nodeId)} data-testid="node-{node.port}" data-role={node.role} onclick={() => app.selection.node(node.nodeId)} {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener.querySelector('th button') ?? opener, app))}>
+        {@const isSelected = app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
+        <tr aria-rowindex={seen.first + index + 2} class:first={firstOfShard} class:selected={isSelected} class:wanted={wanted.includes(node.port)} data-testid="node-{node.port}" data-role={node.role} onclick={(event) => pickNode(node, event, app)} {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener.querySelector('th button') ?? opener, app))}>
           <td><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={!leads} /></td>
-          <th scope="row"><button type="button" class="mono" onclick={() => app.selection.node(node.nodeId)}>{formatAddress(node)}</button></th>
+          <th scope="row"><button type="button" class="mono" aria-pressed={isSelected}>{formatAddress(node)}</button></th>
           <td>{node.role === 'primary' && !leads ? text.replaced : text.role[node.role]}</td>
           {#if !isCluster}<td class="mono">{sourceOf(node)}</td>{/if}
           <td>
-            <span class="health" data-testid="node-health-{node.port}" data-health={node.health} title={troubleText(node, app.messages)}><HealthMark {...serverLook(node)} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term term={node.health} text={text.health[node.health]} />{:else}{text.health[node.health]}{/if}</span>
+            <span class="health" data-testid="node-health-{node.port}" data-health={node.health} title={troubleText(node, app.messages)}><HealthMark {...serverLook(node)} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term term={node.health} text={text.health[node.health]} />{:else}{text.health[node.health]}{/if}<FaultMarks port={node.port} marks={marks?.get(node.port)} /></span>
           </td>
           {#if isCluster}<td class="mono ranges">{ranges === undefined ? '' : ranges.text || text.noSlots}{ranges !== undefined && ranges.hiddenCount > 0 ? ` ${app.messages.inspector.more(ranges.hiddenCount)}` : ''}</td>
           <td class="number">{leads && shard ? formatShare(shard.slotCount) : ''}</td>{/if}
@@ -163,6 +169,11 @@
   tbody .selected,
   tbody .selected:hover {
     background: var(--accent-soft);
+  }
+
+  .wanted {
+    outline: 2px dashed var(--accent);
+    outline-offset: -2px;
   }
 
   th button {

@@ -10,6 +10,7 @@
   import { slotMoves } from '../../model/slot-moves.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { TOPOLOGY_MODES } from '../../state/layout.svelte.ts'
+  import FaultStrip from '../faults/FaultStrip.svelte'
   import AddressDrop from './AddressDrop.svelte'
   import AdviceNote from './AdviceNote.svelte'
   import BarredNote from './BarredNote.svelte'
@@ -30,8 +31,9 @@
   const broken = $derived(connection?.status === 'broken')
   const moving = $derived(topology ? slotMoves(topology).reduce((sum, move) => sum + move.slots.length, 0) : 0)
   const disputed = $derived(topology?.disputedCount ?? 0)
-  // Advice would offer to mend what a lesson has broken on purpose.
+  // Advice would offer to mend what a lesson or a drill has broken on purpose.
   const isTeaching = $derived(app.selection.current.kind === 'trial' && app.trials.step !== undefined && topology?.kind === 'cluster' && app.sandboxes.ofConnection(connection?.connectionId ?? '') !== undefined)
+  const isDrilling = $derived(app.drills.runIn(app.shownSandbox?.sandboxId)?.status === 'running')
 
   /** Hiding the time line also returns to the present. */
   function toggleTimeLine() {
@@ -76,7 +78,8 @@
     {:else if topology.barred !== undefined}
       <BarredNote commands={topology.barred} username={connection.username ?? 'default'} />
     {/if}
-    {#if !isTeaching}<AdviceNote connectionId={connection.connectionId} />{/if}
+    {#if app.shownSandbox !== undefined}<FaultStrip sandbox={app.shownSandbox} />{/if}
+    {#if !isTeaching && !isDrilling}<AdviceNote connectionId={connection.connectionId} />{/if}
     {#if app.layout.topologyMode === 'graph'}
       <AddressDrop {topology}>
         {#if topology.nodes.length >= DENSE_FROM_NODES}

@@ -47,9 +47,9 @@ describe('what can be done to a node', () => {
 
   it('that a sandbox runs: it can be stopped, too, and started when it has ended', () => {
     const scene = sceneOf(HEALTHY, true, sandboxOf(6, [7001]))
-    expect(nodeActions(HEALTHY.nodes[0]!, scene).map(({ name }) => name).slice(-4)).toEqual(['terminal', 'sandbox-restart', 'sandbox-shutdown', 'sandbox-kill'])
+    expect(nodeActions(HEALTHY.nodes[0]!, scene).map(({ name }) => name).slice(4, 9)).toEqual(['terminal', 'sandbox-restart', 'sandbox-shutdown', 'sandbox-kill', 'sandbox-pause'])
     const ended = withNode(HEALTHY, B!, { health: 'fail' })
-    expect(actionsOf(B!, ended, sandboxOf(6, [7001])).map(({ name }) => name)).toEqual(['forget', 'sandbox-start'])
+    expect(actionsOf(B!, ended, sandboxOf(6, [7001])).map(({ name }) => name).slice(0, 3)).toEqual(['forget', 'sandbox-start', 'fault-restart-empty'])
     expect(act(nodeActions(HEALTHY.nodes[0]!, scene), 'add-replica')).toMatchObject({ starter: { sandboxId: 'shop', primaryId: A } })
     expect(nodeActions(HEALTHY.nodes[0]!, sceneOf(HEALTHY, false, sandboxOf(6))).map(({ name }) => name)).toEqual(['terminal'])
   })

@@ -7,16 +7,15 @@ const replica = node({ role: 'replica' })
 
 describe('what can be done to a node of a sandbox', () => {
   it.each([
-    ['embedded', node(), ['restart', 'shutdown', 'kill']],
-    ['redis-server', node(), ['restart', 'shutdown', 'kill', 'pause']],
-    ['redis-server', node({ status: 'paused' }), ['resume', 'kill']],
-    ['embedded', node({ status: 'crashed' }), ['restart']],
-    ['embedded', node({ status: 'starting' }), []],
-    ['embedded', node({ membership: 'waiting' }), ['restart', 'shutdown', 'kill', 'remove']],
-    ['embedded', node({ membership: 'left', status: 'stopped' }), ['restart', 'remove']],
-  ] as const)('%s, %o', (engine, of, actions) => {
-    expect(nodeActions({ status: 'ready', engine }, of)).toEqual(actions)
-    expect(nodeActions({ status: 'stopping', engine }, of)).toEqual([])
+    [node(), ['restart', 'shutdown', 'kill', 'pause']],
+    [node({ status: 'paused' }), ['resume', 'kill']],
+    [node({ status: 'crashed' }), ['restart']],
+    [node({ status: 'starting' }), []],
+    [node({ membership: 'waiting' }), ['restart', 'shutdown', 'kill', 'pause', 'remove']],
+    [node({ membership: 'left', status: 'stopped' }), ['restart', 'remove']],
+  ] as const)('%o', (of, actions) => {
+    expect(nodeActions({ status: 'ready' }, of)).toEqual(actions)
+    expect(nodeActions({ status: 'stopping' }, of)).toEqual([])
   })
 })
 

@@ -1,9 +1,13 @@
 <script lang="ts">
   import type { Topology } from '../../../../src-main/contract/model.ts'
+  import { opensMenu } from '../../../components/opens-menu.ts'
+  import type { Box, Point } from '../../../model/geometry.ts'
   import { replicationTree } from '../../../model/replication-tree.ts'
   import { formatAddress, groupByShard, type ShardGroup } from '../../../model/shard-groups.ts'
   import { shardColor } from '../../../model/shard-colors.ts'
   import { getApp } from '../../../state/app.svelte.ts'
+  import { openActionMenu } from '../../actions/action-menu.ts'
+  import FaultLayer from '../../faults/FaultLayer.svelte'
   import { TraceShow } from '../trace-show.svelte.ts'
   import BacklogPicture from './BacklogPicture.svelte'
   import ServerCard from './ServerCard.svelte'
@@ -42,12 +46,35 @@
     return new Set(trace?.hops.map(({ node }) => formatAddress(node)))
   })
 
+  let canvas: HTMLElement
+  let places = $state.raw<ReadonlyMap<number, Box>>(new Map())
+  $effect(() => {
+    void [rows, app.messages]
+    measure()
+  })
+
+  /** The browser lays out the cards and the sentinels, so their places are known only afterwards. */
+  function measure() {
+    if (app.shownSandbox === undefined) return
+    const { left, top } = canvas.getBoundingClientRect()
+    places = new Map([...canvas.querySelectorAll<HTMLElement>('[data-port]')].map((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect()
+      return [Number(element.dataset['port']), { x: x - left + canvas.scrollLeft, y: y - top + canvas.scrollTop, width, height }]
+    }))
+  }
+
+  function openLinkMenu(replicaId: string, at: Point, opener: Element) {
+    const replica = topology.nodes.find(({ nodeId }) => nodeId === replicaId)
+    const source = topology.nodes.find(({ nodeId }) => nodeId === replica?.primaryId)
+    if (replica !== undefined && source !== undefined) openActionMenu({ link: [source.port, replica.port] }, at, opener, app)
+  }
+
   function watchOf({ shard }: ShardGroup) {
     return topology.sentinelGroups?.find(({ primaryId }) => shard !== undefined && [shard.primaryId, ...shard.replicaIds].includes(primaryId))
   }
 </script>
 
-<div class="canvas" bind:clientWidth={width} data-testid="replication-graph">
+<div class="canvas" bind:this={canvas} bind:clientWidth={width} ontransitionend={measure} onscrollcapture={measure} data-testid="replication-graph">
   {#each rows as { group, tree, watch } (group.shard?.letter ?? '')}
     {@const { shard, primary } = group}
     <section aria-label={text.tree(shard?.letter ?? '')} style:--shard={shardColor(shard?.colorIndex)}>
@@ -70,6 +97,7 @@
             {#each tree.edges as { replicaId, path } (replicaId)}
               {@const state = tree.cards.find(({ node }) => node.nodeId === replicaId)?.node.replication?.link?.state ?? 'connect'}
               <path class="edge {state}" d={path} marker-end="url(#arrow-{shard?.letter ?? ''})" />
+              {#if app.shownSandbox !== undefined}<path class="reach" d={path} data-testid="tree-edge" {@attach opensMenu((at, opener) => openLinkMenu(replicaId, at, opener))} />{/if}
             {/each}
           </svg>
           {#each tree.cards as card (card.node.nodeId)}<ServerCard {card} {shard} {portTells} isAsked={asked.has(formatAddress(card.node))} />{/each}
@@ -78,10 +106,12 @@
       {#if group.replicas.length > 0 && primary?.replication?.backlog !== undefined}<p>{text.backlogHint}</p>{/if}
     </section>
   {/each}
+  <FaultLayer {places} />
 </div>
 
 <style>
   .canvas {
+    position: relative;
     display: grid;
     flex: 1;
     gap: var(--space-3);
@@ -122,6 +152,13 @@
     fill: none;
     stroke: var(--shard);
     stroke-width: 1.75;
+  }
+
+  .reach {
+    fill: none;
+    stroke: transparent;
+    stroke-width: 14;
+    cursor: context-menu;
   }
 
   .connect,

@@ -12,6 +12,7 @@
   import { labelWidth, shortenLeft } from '../../../model/text-width.ts'
   import { getApp } from '../../../state/app.svelte.ts'
   import { openActionMenu } from '../../actions/action-menu.ts'
+  import { pickNode } from '../../faults/picking.ts'
 
   interface Props {
     card: TreeCard
@@ -60,16 +61,17 @@
   class:down={look.tone === 'bad'}
   class:changed={change !== undefined}
   class:asked={isAsked}
-  aria-pressed={app.selection.isNode(node.nodeId)}
+  aria-pressed={app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
   title={node.reason === undefined ? app.messages.replication.offsetHint : troubleText(node, app.messages)}
   data-testid="node-{node.port}"
+  data-port={node.port}
   data-role={node.role}
   data-shard={shard?.letter}
   style:--shard={shardColor(shard?.colorIndex)}
   style:transform="translate({card.x}px, {card.y}px)"
   style:width="{card.width}px"
   style:height="{card.height}px"
-  onclick={() => app.selection.node(node.nodeId)}
+  onclick={(event) => pickNode(node, event, app)}
   ondblclick={openTerminal}
   {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener, app))}
 >

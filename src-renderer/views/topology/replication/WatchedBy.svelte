@@ -1,28 +1,47 @@
 <script lang="ts">
   import type { SentinelGroup } from '../../../../src-main/contract/model.ts'
   import HealthMark from '../../../components/HealthMark.svelte'
+  import { opensMenu } from '../../../components/opens-menu.ts'
   import { formatSeconds } from '../../../model/quantities.ts'
   import { majorityOf, opinionLook } from '../../../model/sentinel-look.ts'
   import { formatAddress } from '../../../model/shard-groups.ts'
   import { getApp } from '../../../state/app.svelte.ts'
+  import { openActionMenu } from '../../actions/action-menu.ts'
+  import { pickedPorts, pickNode } from '../../faults/picking.ts'
 
   /** The sentinels of one primary, with what each believes of it. */
   const { group }: { group: SentinelGroup } = $props()
   const app = getApp()
   const text = $derived(app.messages.sentinels)
   const isOneHost = $derived(new Set(group.sentinels.map(({ host }) => host)).size <= 1)
+
+  /** A sandbox's sentinel can be selected, to give it a fault. */
+  function choose(port: number, event: MouseEvent) {
+    if (app.shownSandbox === undefined) app.layout.chooseTopologyMode('views')
+    else pickNode({ port }, event, app)
+  }
 </script>
 
-<button type="button" data-testid="watched-by" onclick={() => app.layout.chooseTopologyMode('views')}>
-  <span>{app.messages.replication.watchedBy(group.name)}</span>
+<div>
+  <button type="button" class="all" data-testid="watched-by" onclick={() => app.layout.chooseTopologyMode('views')}>{app.messages.replication.watchedBy(group.name)}</button>
   {#each group.sentinels as sentinel (formatAddress(sentinel))}
     {@const look = opinionLook(sentinel.opinion)}
-    <span class="sentinel {look.tone}" title={look.word === 'silent' ? text.noAnswer : text.opinion[look.word]}>
+    {@const { port } = sentinel}
+    <button
+      type="button"
+      class="sentinel {look.tone}"
+      title={look.word === 'silent' ? text.noAnswer : text.opinion[look.word]}
+      aria-pressed={app.shownSandbox === undefined ? undefined : app.selection.hasPort(port)}
+      data-testid="watcher-{port}"
+      data-port={port}
+      onclick={(event) => choose(port, event)}
+      {@attach opensMenu((at, opener) => openActionMenu({ ports: app.selection.hasPort(port) ? pickedPorts(app) : [port] }, at, opener, app))}
+    >
       <HealthMark tone={look.tone} shape={look.shape} size={12} /><span class="mono">
         {isOneHost ? `:${sentinel.port}` : formatAddress(sentinel)}
       </span>
       {#if look.word !== 'fine'}{look.word === 'silent' ? text.noAnswer : text.opinion[look.word]}{/if}
-    </span>
+    </button>
   {/each}
   <span
     class="faint"
@@ -30,21 +49,32 @@
   >
     {app.messages.replication.quorum(group.quorum, group.sentinels.length)}
   </span>
-</button>
+</div>
 
 <style>
-  button {
+  div {
     display: flex;
     flex-wrap: wrap;
     gap: 6px 10px;
     align-items: center;
     padding: 4px 0;
-    border: 0;
-    background: none;
     color: var(--ink-soft);
     font-size: var(--text-small);
+  }
+
+  button {
     text-align: left;
     cursor: pointer;
+  }
+
+  .all {
+    padding: 0;
+    border: 0;
+    background: none;
+  }
+
+  .all:hover {
+    text-decoration: underline;
   }
 
   .sentinel {
@@ -58,7 +88,7 @@
     color: var(--ink);
   }
 
-  button:hover .sentinel {
+  .sentinel:hover {
     border-color: var(--line-strong);
   }
 

@@ -1,0 +1,28 @@
+import { stepActionText } from '../../i18n/drill-words.ts'
+import { dueAction } from '../../model/runs.ts'
+import type { App } from '../../state/app.svelte.ts'
+import { DRILL_PAGES } from '../../state/drills.svelte.ts'
+import type { PaletteCommand } from '../../state/palette-command.ts'
+import { keyName } from './shortcuts.ts'
+
+const SEARCH_WORDS = ['drill', 'experiment', '演练', '实验']
+
+export function drillCommands({ messages, layout, drills }: App): PaletteCommand[] {
+  return DRILL_PAGES.map((page) => ({
+    name: messages.drills.commands[page],
+    icon: 'alert',
+    words: [...SEARCH_WORDS, messages.drills.pages[page]],
+    isAside: true,
+    ...(page === drills.page ? { keys: keyName('6') } : {}),
+    run: () => {
+      layout.view = 'drills'
+      drills.turnTo(page)
+    },
+  }))
+}
+
+export function drillStepCommands({ messages, drills }: App): PaletteCommand[] {
+  const { going } = drills
+  const action = dueAction(going)
+  return going === undefined || action === undefined ? [] : [{ name: messages.drills.drill.actCommand(stepActionText(action, messages)), icon: 'arrow', run: () => void drills.act(going) }]
+}
