@@ -62,7 +62,7 @@ export class BusRecord {
   look(query: GossipQuery, nowMs: number, reportedMs = nowMs): GossipPicture {
     const running = this.#runningIds.size
     const nodeTimeoutMs = this.#members.find(({ nodeId }) => this.#runningIds.has(nodeId))?.nodeTimeoutMs ?? 0
-    const traffic = this.#meter.read(this.#originMs / 1000, Math.ceil(this.#startMs / 1000), Math.floor(reportedMs / 1000), running)
+    const traffic = this.#meter.read(this.#originMs / 1000, Math.ceil(this.#startMs / 1000), Math.floor(reportedMs / 1000), { nodes: running, nodeTimeoutMs })
     return {
       nowMs: nowMs - this.#originMs,
       nodes: this.#members.length,

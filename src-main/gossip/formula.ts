@@ -7,7 +7,7 @@ const MOST_ENTRIES = 50
 
 /**
  * The heartbeats of a calm cluster. Each node pings one node a second, and every node that it hasn't heard of for half the node timeout; each
- * ping gets a pong. Real traffic stays below this, because gossip about a recent pong saves the receiver a ping of its own.
+ * ping gets a pong. Real traffic stays below this on average, because gossip about a recent pong saves the receiver a ping of its own.
  */
 export function predictHeartbeats(nodes: number, nodeTimeoutMs: number): Prediction {
   const entries = Math.min(Math.max(LEAST_ENTRIES, Math.floor(nodes / 10)), MOST_ENTRIES, nodes - 2)

@@ -9,7 +9,7 @@ interface Second {
 }
 
 const KEPT_SECONDS = 120
-const MEAN_OVER_S = 10
+const LEAST_MEAN_S = 10
 const SILENT: Readonly<Second> = { heartbeatBytes: 0, otherBytes: 0, heartbeats: 0, pings: 0 }
 
 /** Counts packets and bytes: by type since the start, and second by second for the last minutes. */
@@ -35,10 +35,11 @@ export class TrafficMeter {
   }
 
   /** The seconds from `first` to before `end`, as far as they are kept. They are numbered from `origin`. */
-  read(origin: number, first: number, end: number, nodes: number): Omit<Traffic, 'predicted'> {
+  read(origin: number, first: number, end: number, { nodes, nodeTimeoutMs }: { nodes: number; nodeTimeoutMs: number }): Omit<Traffic, 'predicted'> {
     const from = Math.max(first, end - KEPT_SECONDS)
     const seconds = Array.from({ length: Math.max(0, end - from) }, (_, at) => ({ second: from + at - origin, ...(this.#seconds.get(from + at) ?? SILENT) }))
-    const recent = seconds.slice(-MEAN_OVER_S)
+    // Nodes that met at the same time ping in waves, one every half node timeout.
+    const recent = seconds.slice(-Math.max(LEAST_MEAN_S, Math.ceil(nodeTimeoutMs / 1000)))
     const sum = (name: keyof Second): number => recent.reduce((total, second) => total + second[name], 0)
     const overS = recent.length
     return {

@@ -139,6 +139,7 @@ const packets = {
   rejected: 'A node rejects this packet:',
   parts: { header: 'header', slots: 'slot bitmap', body: 'body' },
   fieldsLabel: 'Fields of the packet',
+  header: 'Header and body, field by field',
   columns: { at: 'Byte', field: 'Field', value: 'Value', meaning: 'Meaning' },
   lines: 'Gossip: how the sender sees other nodes',
   lineColumns: { node: 'Node', address: 'Address', flags: 'Flags', ping: 'Ping waits', pong: 'Last pong' },
@@ -184,7 +185,7 @@ const traffic = {
   packetRule: (header: number, entry: number) => `${header} + ${entry} × entries`,
   bytesRule: 'N × pings × 2 × bytes',
   share: (share: string) => `${share} of the formula`,
-  lesson: (least: string) => `A node pings one node a second, and any that it has not heard of for half the node timeout. Each ping gets a pong, and both gossip about a tenth of the nodes: at least 3, and in built-in nodes at most 50. A calm cluster stays below the formula, because gossip about a recent pong saves a ping; the least it needs is ${least}. Joining and failing cost extra.`,
+  lesson: (least: string) => `A node pings one node a second, and any that it has not heard of for half the node timeout. Each ping gets a pong, and both gossip about a tenth of the nodes: at least 3, and in built-in nodes at most 50. On average a calm cluster stays below the formula, because gossip about a recent pong saves a ping; the least it needs is ${least}. Nodes that met at the same time ping in waves. Joining and failing cost extra.`,
 }
 
 export const gossipEn = {

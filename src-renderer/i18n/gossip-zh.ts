@@ -139,6 +139,7 @@ const packets: Part<'packets'> = {
   rejected: '节点会拒绝这个数据包：',
   parts: { header: '包头', slots: '槽位图', body: '正文' },
   fieldsLabel: '数据包的字段',
+  header: '包头和正文的各个字段',
   columns: { at: '字节', field: '字段', value: '值', meaning: '含义' },
   lines: 'Gossip：发送方眼中的其他节点',
   lineColumns: { node: '节点', address: '地址', flags: '标志', ping: 'ping 已等待', pong: '上次 pong' },
@@ -184,7 +185,7 @@ const traffic: Part<'traffic'> = {
   packetRule: (header, entry) => `${header} + ${entry} × 条目数`,
   bytesRule: 'N × ping 数 × 2 × 字节数',
   share: (share) => `公式的 ${share}`,
-  lesson: (least) => `每个节点每秒 ping 一个节点，另外还会 ping 半个节点超时内没有音讯的节点。每个 ping 都有一个 pong，两者都带有关于十分之一节点的 gossip：至少 3 条，内置节点最多 50 条。平静的集群低于公式的值，因为 gossip 中较新的 pong 时间可以省去一次 ping；最少需要 ${least}。节点加入和下线会带来额外开销。`,
+  lesson: (least) => `每个节点每秒 ping 一个节点，另外还会 ping 半个节点超时内没有音讯的节点。每个 ping 都有一个 pong，两者都带有关于十分之一节点的 gossip：至少 3 条，内置节点最多 50 条。平静的集群平均低于公式的值，因为 gossip 中较新的 pong 时间可以省去一次 ping；最少需要 ${least}。同时相识的节点会一波一波地 ping。节点加入和下线会带来额外开销。`,
 }
 
 export const gossipZh: typeof gossipEn = {

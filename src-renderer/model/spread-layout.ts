@@ -18,7 +18,7 @@ export const SPREAD_TOP_PX = 24
 const RIGHT_PX = 28
 const ROW_PX = 20
 const MOST_NAMED_ROWS = 14
-const DENSE_HEIGHT_PX = 220
+const DENSE_HEIGHT_PX = 180
 const LEAST_SPAN_MS = 10
 
 /** Time is logarithmic: most nodes learn a thing within milliseconds, and a node that was away, minutes later. */
@@ -32,16 +32,18 @@ export function spreadLayout({ learners, unaware }: Spread, widthPx: number): Sp
   const decades = Math.ceil(Math.log10(Math.max(LEAST_SPAN_MS, learners.at(-1)?.afterMs ?? 0)))
   const xOf = (afterMs: number): number => round(SPREAD_LEFT_PX + (Math.log10(1 + afterMs) / Math.log10(1 + 10 ** decades)) * Math.max(0, widthPx - SPREAD_LEFT_PX - RIGHT_PX))
   const ys = new Map(names.map((node, row) => [node, round(SPREAD_TOP_PX + (row + 0.5) * rowPx)]))
-  const places = new Map(learners.map(({ node, afterMs }) => [node, `${xOf(afterMs)} ${ys.get(node)}`]))
+  const xs = new Map(learners.map(({ node, afterMs }) => [node, xOf(afterMs)]))
+  // Straight lines would run through other dots, as if each node had told the next.
+  const lineOf = (from: string, to: string): string => `M${xs.get(from) ?? xs.get(to)} ${ys.get(from)}Q${xs.get(from) ?? xs.get(to)} ${ys.get(to)} ${xs.get(to)} ${ys.get(to)}`
   const told = learners.filter(({ way }) => way === 'told')
-  const dots = (nodes: readonly { readonly node: string }[]): string => nodes.map(({ node }) => `M${places.get(node)}h0`).join('')
+  const dots = (nodes: readonly { readonly node: string }[]): string => nodes.map(({ node }) => `M${xs.get(node)} ${ys.get(node)}h0`).join('')
   return {
     heightPx: SPREAD_TOP_PX + names.length * rowPx + 4,
     rows: isDense ? [] : names.map((node) => ({ node, y: ys.get(node)!, knows: learned.has(node) || tellers.has(node) })),
     ticks: [0, ...Array.from({ length: decades + 1 }, (_, power) => 10 ** power)].map((afterMs) => ({ afterMs, x: xOf(afterMs) })),
     told: dots(told),
     first: dots(learners.filter(({ way }) => way !== 'told')),
-    lines: told.map(({ node, from = '', afterMs }) => `M${places.get(from) ?? `${xOf(afterMs)} ${ys.get(from)}`}L${places.get(node)}`).join(''),
+    lines: told.map(({ node, from = node }) => lineOf(from, node)).join(''),
     dotPx: isDense ? 4 : 9,
   }
 }

@@ -37,7 +37,14 @@ export class BusInspection {
 
   showPackets(type: PacketType | 'all'): void {
     this.packetType = type
+    this.isHeld = false
     void this.refresh()
+  }
+
+  hold(isHeld: boolean): void {
+    const wasHeld = this.isHeld
+    this.isHeld = isHeld && this.packets.length > 0
+    if (wasHeld && !isHeld) void this.refresh()
   }
 
   showNews(kind: NewsKind | 'all'): void {

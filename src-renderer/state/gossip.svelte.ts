@@ -67,6 +67,7 @@ export class Gossip {
     if (steering.do === 'speed') this.speed = steering.speed
     const { played } = this
     if (played === undefined) return
+    played.inspection.isHeld = false
     // If this fails, so does the look, which says why.
     await this.#bridge.call('gossip.steer', steering)
     await played.inspection.refresh()

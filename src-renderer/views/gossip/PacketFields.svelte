@@ -14,6 +14,7 @@
   <h3>
     <span style:color="var(--{PACKET_TONES[packet.type]})">{PACKET_NAMES[packet.type]}</span>
     {packet.from ?? '?'} → {packet.to}
+    {#if packet.about !== undefined}· {text.about(packet.about)}{/if}
     <span class="faint">{formatMoment(packet.atMs)} · {formatCount(packet.sizeBytes)} B</span>
   </h3>
   <p>{text.types[packet.type]}</p>
@@ -22,19 +23,6 @@
   {#if packet.fields.length > 0}
     <div class="parts" aria-hidden="true">{#each parts as [part, size] (part)}<i class={part} style:flex={size}></i>{/each}</div>
     <p class="legend">{#each parts as [part, size] (part)}<span><i class={part}></i>{text.parts[part]} {formatCount(size)} B</span>{/each}</p>
-    <table>
-      <thead><tr><th class="number">{text.columns.at}</th><th>{text.columns.field}</th><th>{text.columns.value}</th><th class="meaning">{text.columns.meaning}</th></tr></thead>
-      <tbody>
-        {#each packet.fields as { name, atByte, value, node }, index (index)}
-          <tr data-field={name} title={text.fields[name]}>
-            <td class="number faint">{atByte ?? ''}</td>
-            <th scope="row" class="mono">{name}</th>
-            <td class="mono value">{#if node !== undefined}<strong>{node}</strong>&nbsp;{/if}<span class:id={node !== undefined}>{value === '' ? '–' : value}</span></td>
-            <td class="faint meaning">{text.fields[name]}</td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
   {/if}
   {#if packet.lines.length > 0}
     {@const columns = text.lineColumns}
@@ -49,6 +37,22 @@
             <td class="mono">{flags}</td>
             <td class="number">{pingAgeS === undefined ? '–' : `${pingAgeS} s`}</td>
             <td class="number">{pongAgeS === undefined ? '–' : text.ago(pongAgeS)}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+  {#if packet.fields.length > 0}
+    <h4>{text.header}</h4>
+    <table>
+      <thead><tr><th class="number">{text.columns.at}</th><th>{text.columns.field}</th><th>{text.columns.value}</th><th class="meaning">{text.columns.meaning}</th></tr></thead>
+      <tbody>
+        {#each packet.fields as { name, atByte, value, node }, index (index)}
+          <tr data-field={name} title={text.fields[name]}>
+            <td class="number faint">{atByte ?? ''}</td>
+            <th scope="row" class="mono">{name}</th>
+            <td class="mono value">{#if node !== undefined}<strong>{node}</strong>&nbsp;{/if}<span class:id={node !== undefined}>{value === '' ? '–' : value}</span></td>
+            <td class="faint meaning">{text.fields[name]}</td>
           </tr>
         {/each}
       </tbody>

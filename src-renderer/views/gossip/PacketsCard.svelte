@@ -27,11 +27,12 @@
   })
 
   /** A click leaves the focus in the list, too, but should not hold it once the pointer has left. */
-  function hold({ currentTarget: list, type }: { currentTarget: HTMLElement; type: string }) {
-    const hasPointer = type === 'pointerenter' || (type !== 'pointerleave' && list.matches(':hover'))
-    const wasHeld = inspection.isHeld
-    inspection.isHeld = hasPointer || (type !== 'focusout' && list.querySelector(':focus-visible') !== null)
-    if (wasHeld && !inspection.isHeld) queueMicrotask(() => void inspection.refresh())
+  const hasKeyboard = (list: HTMLElement): boolean => list.querySelector(':focus-visible') !== null
+
+  function releaseIfLeft({ currentTarget, relatedTarget }: FocusEvent & { currentTarget: HTMLElement }) {
+    const shown = inspection
+    // The focus also leaves when its row is removed, and no state may change while the page is drawn.
+    if (!currentTarget.contains(relatedTarget as Node | null)) queueMicrotask(() => shown.hold(false))
   }
 
   // A packet may have been chosen among the news above.
@@ -52,7 +53,14 @@
   {/snippet}
   <div class="both">
     <div class="side">
-      <ul aria-label={text.list} {@attach roving} onpointerenter={hold} onpointerleave={hold} onfocusin={hold} onfocusout={hold}>
+      <ul
+        aria-label={text.list}
+        {@attach roving}
+        onpointermove={() => inspection.hold(true)}
+        onpointerleave={({ currentTarget }) => inspection.hold(hasKeyboard(currentTarget))}
+        onfocusin={() => inspection.hold(true)}
+        onfocusout={releaseIfLeft}
+      >
         {#each inspection.packets as packet (packet.packetId)}
           {@const { packetId, atMs, type, from, to, gossip } = packet}
           <li>

@@ -19,7 +19,7 @@
 
 <div role="group" aria-label={text.label} data-testid="gossip-playback" data-motion={state?.motion} data-phase={state?.phase}>
   <button type="button" class="button primary" data-testid="gossip-pause" disabled={isOver} onclick={() => gossip.steer({ do: isPaused ? 'resume' : 'pause' })}>
-    <Icon name={isPaused ? 'play' : 'stop'} size={14} />{isPaused ? text.resume : text.pause}
+    {#if isPaused}<Icon name="play" size={14} />{text.resume}{:else}<i></i>{text.pause}{/if}
   </button>
   <span>{text.step}</span>
   {#each STEPS as to (to)}
@@ -44,6 +44,13 @@
 
   .primary {
     min-width: 76px;
+  }
+
+  /* The two bars of a pause. */
+  i {
+    width: 8px;
+    height: 10px;
+    border-inline: 2px solid;
   }
 
   span {

@@ -50,6 +50,7 @@
       <NumberField label={text.nodes} value={form.nodes} least={6} most={MOST_NODES} testId="gossip-large-nodes" onchoose={(nodes) => (form.nodes = nodes!)} />
       <NumberField label={text.kill} value={form.kill} least={0} most={MOST_NODES} testId="gossip-large-kill" onchoose={(kill) => (form.kill = kill!)} />
       <NumberField label={text.timeout} unit="ms" value={form.nodeTimeoutMs} least={100} most={600_000} testId="gossip-large-timeout" onchoose={(ms) => (form.nodeTimeoutMs = ms!)} />
+      <NumberField label={text.seed} value={form.seed} least={0} most={MOST_SEED} testId="gossip-large-seed" onchoose={(seed) => (form.seed = seed!)} />
       <button class="button primary" data-testid="gossip-play-large">{text.play}</button>
     </form>
   </GossipCard>
@@ -66,9 +67,9 @@
 <style>
   .setup {
     display: grid;
-    grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
+    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     gap: var(--space-3);
-    max-width: 1000px;
+    max-width: 1040px;
     margin: 0 auto;
     padding: var(--space-4);
   }
@@ -108,7 +109,7 @@
     margin-top: 21px;
   }
 
-  @container gossip (width < 860px) {
+  @container gossip (width < 960px) {
     .setup {
       grid-template-columns: minmax(0, 1fr);
     }
