@@ -61,7 +61,7 @@ export class BusRecord {
   /** @param reportedMs the time up to which all has been reported */
   look(query: GossipQuery, nowMs: number, reportedMs = nowMs): GossipPicture {
     const running = this.#runningIds.size
-    const nodeTimeoutMs = this.#members.find(({ nodeId }) => this.#runningIds.has(nodeId))?.nodeTimeoutMs ?? 0
+    const { knownNodes = 0, nodeTimeoutMs = 0 } = this.#members.find(({ nodeId }) => this.#runningIds.has(nodeId)) ?? {}
     const traffic = this.#meter.read(this.#originMs / 1000, Math.ceil(this.#startMs / 1000), Math.floor(reportedMs / 1000), { nodes: running, nodeTimeoutMs })
     return {
       nowMs: nowMs - this.#originMs,
@@ -72,7 +72,7 @@ export class BusRecord {
       news: this.#board.newest(query.news).map((news) => this.#rowOf(news)),
       newsCounts: { ...this.#board.counts },
       dropped: this.#dropped,
-      traffic: { ...traffic, predicted: running < 2 || nodeTimeoutMs <= 0 ? undefined : predictHeartbeats(running, nodeTimeoutMs) },
+      traffic: { ...traffic, predicted: running < 2 || nodeTimeoutMs <= 0 ? undefined : predictHeartbeats(running, { knownNodes, nodeTimeoutMs }) },
     }
   }
 

@@ -1,3 +1,4 @@
+import { totalmem } from 'node:os'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { PlaybackThreadData } from './playback-thread.ts'
@@ -8,8 +9,8 @@ export class PlaybackEnded extends Error {
   override readonly name = 'PlaybackEnded'
 }
 
-/** Past this the thread ends, and the app goes on. */
-const MOST_HEAP_MB = 3072
+/** Past this the thread ends, and the app goes on. In Electron the heaps of all threads share 4 GB. */
+const MOST_HEAP_MB = Math.min(process.versions['electron'] === undefined ? 8192 : 3072, Math.floor(totalmem() / 2 ** 21))
 const YOUNG_GENERATION_MB = 96
 
 /** Runs a playback in a thread, and asks it questions. */
@@ -19,13 +20,13 @@ export class Player {
   readonly #waiting: { resolve(answer: never): void; reject(failure: Error): void }[] = []
   #ended: PlaybackEnded | undefined
 
-  constructor(order: PlaybackOrder) {
+  constructor(order: PlaybackOrder, mostHeapMb = MOST_HEAP_MB) {
     const workerData: PlaybackThreadData = { order, posted: this.#posted }
-    const resourceLimits = { maxOldGenerationSizeMb: MOST_HEAP_MB, maxYoungGenerationSizeMb: YOUNG_GENERATION_MB }
+    const resourceLimits = { maxOldGenerationSizeMb: mostHeapMb, maxYoungGenerationSizeMb: YOUNG_GENERATION_MB }
     this.#worker = new Worker(threadEntry(), { name: 'slotscope-simulator', workerData, resourceLimits, execArgv: [] })
     this.#worker.on('message', (answer) => this.#waiting.shift()?.resolve(answer as never))
     this.#worker.on('error', (error: NodeJS.ErrnoException) => {
-      this.#end(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? `The simulation needs more than ${MOST_HEAP_MB} MB. Try fewer nodes or a longer node timeout.` : `The simulation broke: ${error.message}`)
+      this.#end(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? `The simulation needs more than ${mostHeapMb} MB. Try fewer nodes or a longer node timeout.` : `The simulation broke: ${error.message}`)
     })
     // It must not keep the app from ending.
     this.#worker.unref()

@@ -132,7 +132,7 @@ const packets = {
   none: 'No packet has arrived yet.',
   choose: 'Choose a packet to see its fields.',
   gone: 'This packet is no longer kept.',
-  gossip: (entries: number, doubts: number) => `gossip about ${entries}${doubts === 0 ? '' : `, ${doubts} in doubt`}`,
+  gossip: (entries: number, doubts: number) => `${entries} ${entries === 1 ? 'entry' : 'entries'}${doubts === 0 ? '' : `, ${doubts} in doubt`}`,
   about: (node: string) => `about ${node}`,
   epoch: (epoch: string) => `epoch ${epoch}`,
   cut: 'This packet is too large to be kept whole. At most its start is shown.',

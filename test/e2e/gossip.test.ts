@@ -114,7 +114,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the gossip inspector in the page')).each(LO
     await expect.poll(() => part('news-row').allInnerTexts(), WAIT).toEqual(Array(5).fill(expect.stringContaining('55/55')))
     expect(await countOf('news-promoted')).toBe(5)
     await lookAt('large', 'plan')
-    expect(await part('formula').innerText()).toContain('= 55 × 8.2 × 2 × 2776')
+    expect(await part('formula').innerText()).toContain('= 55 × 8.2 × 2 × 2880')
     await lookAt('large-traffic', 'traffic')
     await part('source-sandbox').click()
   })

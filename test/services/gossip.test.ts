@@ -1,6 +1,7 @@
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { GossipPicture, GossipQuery, GossipSource, NewsKind, Spread } from '../../src-main/contract/gossip.ts'
+import { Player } from '../../src-main/gossip/player.ts'
 import { freePortRow } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { until } from '../support/until.ts'
@@ -97,6 +98,13 @@ describe('the simulator', () => {
     expect([over.running, over.playback!.problem]).toEqual([36, undefined])
     await page.value('gossip.stop', {})
     expect(await page.call('gossip.steer', { do: 'resume' })).toMatchObject({ ok: false, code: 'NOT_FOUND' })
+  })
+
+  it('ends alone when it needs too much memory, and says so', { timeout: 120_000 }, async () => {
+    const player = new Player({ scenario: { about: '', large: { ...LARGE, nodes: 400 } }, speed: 'max', isPaused: false }, 48)
+    onTestFinished(() => player.stop())
+    const failure = await until('its end', () => player.ask({ kind: 'steer', steering: { do: 'resume' } }).then(() => undefined, (error: Error) => error), 100_000)
+    expect(failure.message).toContain('needs more than 48 MB')
   })
 
   it('has one thread a page, which ends with the page', async () => {

@@ -59,7 +59,7 @@
   /* One height for all news, so that what is below stays in its place. */
   .both {
     display: grid;
-    grid-template: 380px / minmax(250px, 1fr) minmax(0, 2fr);
+    grid-template: 380px / minmax(280px, 1fr) minmax(0, 2fr);
     gap: var(--space-4);
   }
 

@@ -87,7 +87,7 @@
 <style>
   .both {
     display: grid;
-    grid-template: 360px / minmax(290px, 2fr) minmax(0, 3fr);
+    grid-template: 360px / minmax(300px, 2fr) minmax(0, 3fr);
     gap: var(--space-4);
   }
 
