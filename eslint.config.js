@@ -69,7 +69,7 @@ export default ts.config(
   { files: ['src-main/engine/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },
   {
     files: ['src-main/engine/cluster/**/*.ts', 'src-main/trib/plan/**/*.ts', 'src-main/engine/sentinel/core/**/*.ts', 'src-main/simulator/**/*.ts', 'src-main/gossip/**/*.ts'],
-    ignores: ['src-main/gossip/playback-thread.ts'],
+    ignores: ['src-main/gossip/playback-thread.ts', 'src-main/gossip/player.ts'],
     rules: { 'no-restricted-globals': ['error', ...impure], 'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Take chance from the injected random source.' }] },
   },
   {
