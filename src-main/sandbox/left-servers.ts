@@ -7,6 +7,7 @@ import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
 import type { NodeConnection } from '../explorer/node-connection.ts'
 import { connectTo } from './connect.ts'
 import { leftNodeFolders, type LeftNodeFolder } from './data-folder.ts'
+import { holderOf } from './folder-lock.ts'
 import { placeIn } from './places.ts'
 
 const ANSWER_TIMEOUT_MS = 2000
@@ -27,6 +28,8 @@ async function endLeftServer({ path, host, port, isKept }: LeftNodeFolder): Prom
   if (connection === undefined) return
   try {
     if ((await folderOf(connection)) !== bytesFromText(realpathSync(path))) return
+    // Another sandbox may have taken the folder since it was listed. Then this server is that one's.
+    if (holderOf(dirname(path)) !== undefined) return
     // A server that shuts down closes the connection instead of answering.
     await connection.send(['SHUTDOWN', isKept ? 'SAVE' : 'NOSAVE'], SAVING_TIMEOUT_MS).catch(() => undefined)
   } catch {

@@ -11,7 +11,7 @@ import type { ControlRequest, ControlSocket } from './control.ts'
 import { takeDataFolder } from './data-folder.ts'
 import type { DataFolder, SandboxDescription } from './data-folder.ts'
 import { barredFaultsOf } from './faults/barred.ts'
-import type { Fault } from './faults/fault-data.ts'
+import type { Fault, NodeFault } from './faults/fault-data.ts'
 import { SandboxFaults } from './faults/sandbox-faults.ts'
 import { addNodes } from './growth.ts'
 import { makeHost } from './hosts/make-host.ts'
@@ -113,23 +113,23 @@ export class Sandbox {
   }
 
   kill(port: number): Promise<void> {
-    return this.inject({ kind: 'kill', ports: [port] })
+    return this.#onNode('kill', port)
   }
 
   shutdown(port: number): Promise<void> {
-    return this.inject({ kind: 'shutdown', ports: [port] })
+    return this.#onNode('shutdown', port)
   }
 
   pause(port: number): Promise<void> {
-    return this.inject({ kind: 'pause', ports: [port] })
+    return this.#onNode('pause', port)
   }
 
   resume(port: number): Promise<void> {
-    return this.inject({ kind: 'resume', ports: [port] })
+    return this.#onNode('resume', port)
   }
 
   restart(port: number): Promise<void> {
-    return this.inject({ kind: 'restart', ports: [port] })
+    return this.#onNode('restart', port)
   }
 
   /**
@@ -163,6 +163,11 @@ export class Sandbox {
   /** Reports what built-in nodes hear on the cluster bus; `undefined` ends the reports. Real servers report nothing. */
   observeBus(listener: SendBusReport | undefined): void {
     this.#nodes?.host.observeBus?.(listener)
+  }
+
+  async #onNode(kind: NodeFault['kind'], port: number): Promise<void> {
+    this.#board.at(port)
+    await this.inject({ kind, ports: [port] })
   }
 
   /** Carries out what another process of this user asked for over the control socket. */

@@ -2,6 +2,7 @@ import { CHANGES } from './told-changes-zh.ts'
 import { GOSSIP } from './told-gossip-zh.ts'
 import { JOBS } from './told-jobs-zh.ts'
 import { type Rule, translated } from './told-rules.ts'
+import { DRILLS } from './told-drills-zh.ts'
 import { WAYS } from './told-ways-zh.ts'
 import { troubleZh } from './trouble-zh.ts'
 
@@ -137,7 +138,7 @@ const ACTIONS: readonly Rule[] = [
   [/^This is no list of Slotscope connections\.$/, '这不是 Slotscope 的连接列表。'],
 ]
 
-const RULES: readonly Rule[] = [...GOSSIP, ...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS]
+const RULES: readonly Rule[] = [...GOSSIP, ...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS, ...DRILLS]
 
 /** Translates a reason. Returns the text unchanged where there is no translation. */
 export function toldZh(text: string): string {

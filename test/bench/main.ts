@@ -1,5 +1,6 @@
 import { change } from './change.ts'
 import { cli } from './cli.ts'
+import { drills, writeLoss } from './drills.ts'
 import { failover } from './failover.ts'
 import { hundred } from './hundred.ts'
 import { launch } from './launch.ts'
@@ -15,7 +16,7 @@ import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy, soak }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy, drills, 'write-loss': writeLoss, soak }
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]

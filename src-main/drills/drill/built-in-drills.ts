@@ -65,6 +65,7 @@ steps:
     expect:
       - { that: serves, within: 60s }
       - { that: healthy, within: 60s }
+      # The keys of the moving slots are only counted here. Nobody writes them meanwhile, which before Valkey 8 could split one in two.
       - { that: lost-writes, atMost: 10 }
 `
 

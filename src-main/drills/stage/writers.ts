@@ -25,7 +25,7 @@ export interface Writer {
   readonly writes: Write[]
 }
 
-/** Clients that append 0, 1, 2 … to a list each, and keep a record of what was acknowledged. Each shard has one at its first slot and one at its last. */
+/** Clients that append 0, 1, 2 … to a list each, and keep a record of what was acknowledged. Each shard has one at its middle slot and one at its last. */
 export class Writers {
   readonly all: readonly Writer[]
   readonly #stage: Stage
@@ -37,7 +37,7 @@ export class Writers {
   constructor(stage: Stage, cast: readonly CastShard[], settings: WriterSettings) {
     this.#stage = stage
     this.#settings = settings
-    this.all = cast.flatMap(({ firstSlot, lastSlot }, shard) => [firstSlot, lastSlot].map((slot) => ({ key: keyInSlot(slot, 'log:'), shard, writes: [] })))
+    this.all = cast.flatMap(({ firstSlot, lastSlot }, shard) => [(firstSlot + lastSlot) >> 1, lastSlot].map((slot) => ({ key: keyInSlot(slot, 'log:'), shard, writes: [] })))
   }
 
   async start(): Promise<void> {

@@ -58,7 +58,8 @@ export class ProcessHost implements NodeHost {
     server.child.kill('SIGTERM')
     // A server that still writes its first append-only file refuses to end, and forgets that it was told to.
     const insisting = setInterval(() => server.child.kill('SIGTERM'), INSIST_EVERY_MS)
-    await Promise.race([server.ended, sleep(timeoutMs, undefined, { ref: false })])
+    // When the time is over, it is killed.
+    await withDeadline(server.ended, timeoutMs, `stopping node ${port}`).catch(() => undefined)
     clearInterval(insisting)
     if (this.#processes.has(port)) await this.kill(port)
   }
