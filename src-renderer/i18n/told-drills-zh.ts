@@ -13,6 +13,7 @@ const FAULTS: readonly Rule[] = [
 ]
 
 const FIELDS: readonly Rule[] = [
+  [/^(must be .+?), not (.+)$/s, (rule, given) => `${translated(rule, FIELDS) ?? rule}，不能是 ${given}`],
   [/^is no field here$/, '不是这里的字段'],
   [/^is missing$/, '缺失'],
   [/^must be a text$/, '必须是文本'],

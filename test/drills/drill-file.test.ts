@@ -13,6 +13,11 @@ describe('a drill file', () => {
     for (const yaml of BUILT_IN_DRILLS.values()) expect(readDrill(textOfFile(save(yaml)))).toEqual(readDrill(yaml))
   })
 
+  it('reads the same when it was copied from a web page', () => {
+    const yaml = withStep('{ do: kill, nodes: A }')
+    expect(readDrill(`\`\`\`yaml\n${yaml.replaceAll(' ', '\u00a0')}\`\`\`\n`)).toEqual(readDrill(yaml))
+  })
+
   it('names nodes by their shards, and times in any unit', () => {
     const { cluster, steps } = readDrill(withStep('{ say: "{A} and {B1}, not {Z}", do: slow, nodes: A, from: [B, B1], delay: 1.5s, expect: [{ that: primary, node: B1, within: 2min }, { that: outage, atMost: 250 }] }'))
     const ports: Record<string, number> = { A: 7000, B: 7001, B1: 7004 }
@@ -33,7 +38,7 @@ describe('a drill file', () => {
     ['title: Mine\nsteps:\n\t- do: heal', 'Line 3: this is not YAML (Tabs are not allowed as indentation).'],
     ['title: Mine\ncluster: { primaries: 2 }\nsteps: [{ do: heal }]', 'Line 2: "primaries" must be a whole number from 3 to 12.'],
     [withStep('kill A'), 'Line 4: "steps" must have fields, each as name: value.'],
-    [withStep('do: explode'), 'Line 4: "do" must be a fault, or one of reshard, finish-reshard, failover, wait.'],
+    [withStep('do: explode'), 'Line 4: "do" must be a fault, or one of reshard, finish-reshard, failover, wait, not "explode".'],
     [withStep('do: kill'), 'Line 4: "nodes" is missing.'],
     [withStep('{ do: kill, node: A }'), 'Line 4: "node" is no field here.'],
     [withStep('{ do: kill, nodes: 7000 }'), 'Line 4: "nodes" must name a node, such as A for the first primary or A1 for its first replica.'],
@@ -43,7 +48,7 @@ describe('a drill file', () => {
     [withStep('{ do: wait, for: 1h }'), 'Line 4: "for" must be from 1 to 600000 ms.'],
     [withStep('do: finish-reshard'), 'Line 4: there is no reshard to finish.'],
     [withStep('{ do: reshard, from: A, to: A, slots: 5 }'), 'Line 4: a reshard needs two different primaries.'],
-    [withStep('expect:\n      - that: happy'), 'Line 5: "that" must be one of serves, healthy, refuses, primary, replica, lost-writes, outage.'],
+    [withStep('expect:\n      - that: happy'), 'Line 5: "that" must be one of serves, healthy, refuses, primary, replica, lost-writes, outage, not "happy".'],
     ['#'.repeat(100_001), 'A drill may have at most 100000 characters.'],
   ])('is refused with its line and the reason, in both languages (%#)', (yaml, message) => {
     expect(() => readDrill(yaml)).toThrow(message)

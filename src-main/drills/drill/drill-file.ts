@@ -18,7 +18,7 @@ type Path = readonly unknown[]
 export function readDrill(yaml: string): Drill {
   if (yaml.length > MOST_DRILL_CHARS) throw new BadDrill(`A drill may have at most ${MOST_DRILL_CHARS} characters.`)
   const lineCounter = new LineCounter()
-  const document = parseDocument(yaml.replace(/^\ufeff/, '').replace(/\r(?!\n)/g, '\n'), { lineCounter, prettyErrors: false })
+  const document = parseDocument(tidied(yaml), { lineCounter, prettyErrors: false })
   const refuse = (offset: number, reason: string): never => {
     throw new BadDrill(`Line ${Math.max(1, lineCounter.linePos(offset).line)}: ${reason}.`)
   }
@@ -32,6 +32,11 @@ export function readDrill(yaml: string): Drill {
   const issue = read.issues.find(({ expected }) => expected === 'never') ?? read.issues[0]
   const path = issue.path?.map(({ key }) => key) ?? []
   return refuse(offsetOf(document, path), reasonOf(issue, path))
+}
+
+/** Without what editors and web pages add: a byte-order mark, lone CRs, no-break spaces, a Markdown fence. Each line keeps its number. */
+function tidied(yaml: string): string {
+  return yaml.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' ').replace(/^```.*$/gm, '')
 }
 
 function contentOf(document: Document): unknown {
@@ -56,7 +61,8 @@ function reasonOf({ type, expected, received, message }: v.BaseIssue<unknown>, p
   if (field === undefined) return 'a drill needs a title and steps'
   if (expected === 'never') return `"${field}" is no field here`
   if (type === 'strict_object' && received === 'undefined') return `"${field}" is missing`
-  return `"${field}" ${expected === 'Object' ? 'must have fields, each as name: value' : message}`
+  if (expected === 'Object') return `"${field}" must have fields, each as name: value`
+  return `"${field}" ${message}${type === 'variant' && received !== 'undefined' ? `, not ${received.slice(0, 40)}` : ''}`
 }
 
 /** What the form of a step doesn't show: whether its nodes exist, and whether it fits the steps before it. */
