@@ -24,7 +24,9 @@ export class Rehearsals {
     sandboxes.onChange(() => this.#all.at(-1)?.tell())
     this.#theatre = {
       async open(options) {
-        const sandbox = sandboxes.find((await sandboxes.start(options)).sandboxId)
+        // Faults mostly hit the first shard, and a node that is cut off would show the page only its own view.
+        const { sandboxId } = await sandboxes.start(options, (nodes) => nodes.findLast(({ role }) => role === 'primary'))
+        const sandbox = sandboxes.find(sandboxId)
         if (sandbox === undefined) throw new Refusal('REFUSED', 'stopped while starting')
         return sandbox
       },

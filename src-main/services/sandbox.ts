@@ -59,12 +59,13 @@ export class Sandboxes {
     return this.#entries.get(sandboxId)?.sandbox
   }
 
-  async start(options: SandboxOptions): Promise<SandboxInfo> {
+  /** @param seedOf the node through whose eyes the page sees the cluster */
+  async start(options: SandboxOptions, seedOf = firstPrimary): Promise<SandboxInfo> {
     const sandbox = new Sandbox({ ...options, onChange: () => this.#follow(entry), onProgress: (progress) => this.#emit('sandbox.progress', progress) })
     const entry: Entry = { sandbox, connectionId: undefined }
     this.#entries.set(sandbox.sandboxId, entry)
     await refusing(sandbox.start())
-    entry.connectionId = (await this.#connectTo(infoOf(entry)))?.connectionId
+    entry.connectionId = (await this.#connectTo(infoOf(entry), seedOf))?.connectionId
     this.#changed()
     return infoOf(entry)
   }
@@ -131,8 +132,8 @@ export class Sandboxes {
     await sandbox.stop()
   }
 
-  async #connectTo({ name, nodes, sandboxId }: SandboxInfo): Promise<ConnectionInfo | undefined> {
-    const seed = nodes.find(({ role }) => role === 'primary') ?? nodes[0]
+  async #connectTo({ name, nodes, sandboxId }: SandboxInfo, seedOf = firstPrimary): Promise<ConnectionInfo | undefined> {
+    const seed = seedOf(nodes)
     if (seed === undefined) return undefined
     const path = this.find(sandboxId)?.folder ?? listSandboxes().find((listing) => listing.name === name)?.path
     const access = path === undefined ? OPEN_ACCESS : accessIn(path)
@@ -199,6 +200,10 @@ function otherOf(sandboxId: string): OtherSandbox {
   const other = otherSandboxes().find(({ info }) => info.sandboxId === sandboxId)
   if (other === undefined) throw new Refusal('NOT_FOUND', 'there is no such sandbox')
   return other
+}
+
+function firstPrimary(nodes: SandboxInfo['nodes']): NodeAddress | undefined {
+  return nodes.find(({ role }) => role === 'primary') ?? nodes[0]
 }
 
 function infoOf({ sandbox, connectionId }: Entry): SandboxInfo {

@@ -10,7 +10,7 @@ cluster: { primaries: 3, replicas: 1, nodeTimeout: 2s }
 steps:
   - say:
       en: Kill the primary {A}. The others notice after the node timeout, and vote for {A1}.
-      zh: 杀掉主节点 {A}。其他节点在节点超时后察觉，并投票给 {A1}。
+      zh: 强制终止主节点 {A}。其他节点在节点超时后察觉，并投票给 {A1}。
     do: kill
     nodes: A
     expect:
@@ -46,7 +46,7 @@ steps:
     slots: 1000
   - say:
       en: Kill {A} while its slots are moving. {B} may then refuse all commands, because it still takes {A} for the owner of the slots that it is importing.
-      zh: 在 {A} 的槽迁移途中杀掉它。之后 {B} 可能拒绝所有命令，因为它仍把 {A} 当作正在导入的那些槽的所有者。
+      zh: 在 {A} 的槽迁移途中强制终止它。之后 {B} 可能拒绝所有命令，因为它仍把 {A} 当作正在导入的那些槽的所有者。
     do: kill
     nodes: A
     expect:
@@ -88,7 +88,7 @@ steps:
       - { that: serves, within: 10s }
   - say:
       en: Heal the links. {A} copies from {A1}, and drops what it took while it was alone.
-      zh: 修复链路。{A} 会从 {A1} 复制，并丢弃它孤立期间接受的写入。
+      zh: 解除全部故障。{A} 会从 {A1} 复制，并丢弃它孤立期间接受的写入。
     do: heal
     expect:
       - { that: replica, node: A, within: 10s }
