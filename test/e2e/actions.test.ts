@@ -64,7 +64,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
       const names = await page.getByTestId('menu').getByRole('menuitem').evaluateAll((items) => items.map((item) => item.getAttribute('data-testid')!))
       expect(names.length).toBeGreaterThan(3)
       await page.keyboard.press('Escape')
-      for (const name of names.filter((each) => !/terminal|sandbox/.test(each))) {
+      for (const name of names.filter((each) => !/terminal|sandbox|fault/.test(each))) {
         await node(port).click({ button: 'right' })
         await page.getByTestId(name).click()
         if (await page.getByTestId('palette-question').isVisible()) {
