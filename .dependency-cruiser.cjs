@@ -3,9 +3,7 @@ const room = (name) => `^src-main/${name}/`
 
 module.exports = {
   forbidden: [
-    { name: 'no-circles', severity: 'error', from: { pathNot: room('simulator') }, to: { circular: true } },
-    // The world and its machines name each other's types.
-    { name: 'no-circles-but-of-types', severity: 'error', from: { path: room('simulator') }, to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } } },
+    { name: 'no-circles', severity: 'error', from: {}, to: { circular: true } },
     { name: 'engine-stands-alone', severity: 'error', from: { path: room('engine') }, to: { path: '^src-', pathNot: room('engine') } },
     { name: 'pure-cores-have-no-node', severity: 'error', from: { path: '^src-main/(engine/cluster|engine/sentinel/core|trib/plan)/' }, to: { dependencyTypes: ['core', 'npm'] } },
     { name: 'cluster-core-imports-only-pure-things', severity: 'error', from: { path: '^src-main/engine/cluster/' }, to: { path: '^src-main/', pathNot: '^src-main/engine/(cluster/|bus/(big-endian|layout|encode|decode|decode-extensions|message|names|rejection|shared-names)|ports/(random|clock|disk)|ascii|bytes|extremes|key-slot)' } },

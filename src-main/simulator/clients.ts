@@ -1,16 +1,24 @@
 import { type Route, routeCommand, servesSlot } from '../engine/cluster/route.ts'
 import { CLIENTS } from './paths.ts'
-import type { Write } from './ledger.ts'
+import type { Ledger, Write } from './ledger.ts'
 import type { SimNode } from './sim-node.ts'
 import type { SimRandom } from './sim-random.ts'
+import type { Stage } from './stage.ts'
 import { KEYS_PER_SLOT } from './store.ts'
-import type { World } from './world.ts'
 
 const THINK_MIN_MS = 10
 const THINK_SPREAD_MS = 30
 const TIMEOUT_MS = 400
 const DOWN_PAUSE_MS = 50
 const MAX_HOPS = 5
+
+/** The world as a client knows it. */
+interface World extends Stage<SimNode> {
+  readonly writing: boolean
+  readonly activeSlots: readonly number[]
+  readonly ledger: Ledger
+  execute(node: SimNode, write: Write): void
+}
 
 type Answer = Route | { readonly kind: 'unexpected' }
 

@@ -2,56 +2,55 @@ import type { Bytes } from '../engine/bytes.ts'
 import type { StepResult } from '../engine/cluster/core.ts'
 import type { ClusterInput } from '../engine/cluster/inputs.ts'
 import type { Write } from './ledger.ts'
-import type { SimNode } from './sim-node.ts'
 
 /** What a checker of one family of invariants may watch. The gossip inspector needs `after` for every step, with the bytes of each packet, also in a large cluster. */
-export interface Checker {
-  before?(node: SimNode, input: ClusterInput): void
-  after?(node: SimNode, input: ClusterInput, result: StepResult): void
-  sent?(node: SimNode, linkId: number, bytes: Bytes): void
-  started?(node: SimNode): void
-  stopped?(node: SimNode): void
+export interface Observer<Node> {
+  before?(node: Node, input: ClusterInput): void
+  after?(node: Node, input: ClusterInput, result: StepResult): void
+  sent?(node: Node, linkId: number, bytes: Bytes): void
+  started?(node: Node): void
+  stopped?(node: Node): void
   /** With the ids of writes that had not reached its disk. */
-  lostPower?(node: SimNode, lost: readonly number[]): void
-  executed?(node: SimNode, write: Write): void
+  lostPower?(node: Node, lost: readonly number[]): void
+  executed?(node: Node, write: Write): void
   migrating?(slot: number): void
   /** The run is over and the cluster had time to settle. */
   ended?(): void
 }
 
 /** Hands everything that happens to all checkers. */
-export class Observers implements Required<Checker> {
-  readonly #checkers: Checker[] = []
+export class Observers<Node> implements Required<Observer<Node>> {
+  readonly #checkers: Observer<Node>[] = []
 
-  add(checker: Checker): void {
+  add(checker: Observer<Node>): void {
     this.#checkers.push(checker)
   }
 
-  before(node: SimNode, input: ClusterInput): void {
+  before(node: Node, input: ClusterInput): void {
     for (const checker of this.#checkers) checker.before?.(node, input)
   }
 
-  after(node: SimNode, input: ClusterInput, result: StepResult): void {
+  after(node: Node, input: ClusterInput, result: StepResult): void {
     for (const checker of this.#checkers) checker.after?.(node, input, result)
   }
 
-  sent(node: SimNode, linkId: number, bytes: Bytes): void {
+  sent(node: Node, linkId: number, bytes: Bytes): void {
     for (const checker of this.#checkers) checker.sent?.(node, linkId, bytes)
   }
 
-  started(node: SimNode): void {
+  started(node: Node): void {
     for (const checker of this.#checkers) checker.started?.(node)
   }
 
-  stopped(node: SimNode): void {
+  stopped(node: Node): void {
     for (const checker of this.#checkers) checker.stopped?.(node)
   }
 
-  lostPower(node: SimNode, lost: readonly number[]): void {
+  lostPower(node: Node, lost: readonly number[]): void {
     for (const checker of this.#checkers) checker.lostPower?.(node, lost)
   }
 
-  executed(node: SimNode, write: Write): void {
+  executed(node: Node, write: Write): void {
     for (const checker of this.#checkers) checker.executed?.(node, write)
   }
 

@@ -1,33 +1,48 @@
-import type { SimNode } from './sim-node.ts'
-import type { Entry } from './store.ts'
-import type { World } from './world.ts'
+import type { ClusterCore } from '../engine/cluster/core.ts'
+import type { ClusterInput } from '../engine/cluster/inputs.ts'
+import type { Host } from './network.ts'
+import type { SimRandom } from './sim-random.ts'
+import type { Stage } from './stage.ts'
+import type { Entry, Store } from './store.ts'
 
 const RECONNECT_PERIOD_MS = 250
 const STALLED_RETRY_MS = 20
 const FULL_SYNC_MIN_MS = 20
 const FULL_SYNC_SPREAD_MS = 100
 
-interface Attachment {
-  readonly primary: SimNode
+/** What replication must know of a machine. */
+interface Machine<Node extends Machine<Node>> extends Host {
+  readonly core: ClusterCore
+  readonly store: Store
+  readonly random: SimRandom
+  readonly replica: ReplicaRole<Node>
+  readonly paused: boolean
+  readonly responsive: boolean
+  readonly writesHeldUntilMs: number
+  step(input: ClusterInput): unknown
+}
+
+interface Attachment<Node> {
+  readonly primary: Node
   readonly life: number
 }
 
 /** Asynchronous replication of one node: whom it follows, who follows it, and what is under way between them. */
-export class ReplicaRole {
+export class ReplicaRole<Node extends Machine<Node>> {
   /** Address of the primary it was told to follow. */
   following: string | undefined
-  attached: Attachment | undefined
+  attached: Attachment<Node> | undefined
   /** Since when there has been no working connection; Infinity when there never was one. */
   #downSinceMs = -Infinity
   #lastHeardMs = -Infinity
   #syncedMs = -Infinity
   #attempt = 0
   #shipping = false
-  readonly #followers = new Set<SimNode>()
-  readonly #world: World
-  readonly #node: SimNode
+  readonly #followers = new Set<Node>()
+  readonly #world: Stage<Node>
+  readonly #node: Node
 
-  constructor(world: World, node: SimNode) {
+  constructor(world: Stage<Node>, node: Node) {
     this.#world = world
     this.#node = node
   }
@@ -104,7 +119,7 @@ export class ReplicaRole {
     this.#downSinceMs = this.#now
   }
 
-  #sharesHistory(primary: SimNode | undefined): boolean {
+  #sharesHistory(primary: Node | undefined): boolean {
     const { replId } = this.#node.store
     return primary?.store.comesFrom(replId) ?? false
   }
@@ -139,7 +154,7 @@ export class ReplicaRole {
     })
   }
 
-  #reachable(): SimNode | undefined {
+  #reachable(): Node | undefined {
     const node = this.#node
     const primary = this.following === undefined ? undefined : this.#world.nodeAt(this.following)
     if (!primary?.responsive || primary === node || !node.responsive) return undefined
@@ -149,8 +164,8 @@ export class ReplicaRole {
     return paths.open(node.index, primary.index) && paths.open(primary.index, node.index) ? primary : undefined
   }
 
-  #leadsTo(node: SimNode): boolean {
-    let primary: SimNode | undefined = this.attached?.primary
+  #leadsTo(node: Node): boolean {
+    let primary: Node | undefined = this.attached?.primary
     for (let hops = 0; primary && hops < this.#world.nodes.length; hops++) {
       if (primary === node) return true
       primary = primary.replica.attached?.primary
@@ -158,7 +173,7 @@ export class ReplicaRole {
     return primary !== undefined
   }
 
-  #attach(primary: SimNode): void {
+  #attach(primary: Node): void {
     const { store } = this.#node
     if (primary.store.canContinue(store.replId, store.offset)) store.continueFrom(primary.store)
     else {
@@ -182,7 +197,7 @@ export class ReplicaRole {
     this.#world.timeline.after(lagMs, () => this.#ship(attached, upTo, sinceMs))
   }
 
-  #ship(attachment: Attachment, upTo: number, sinceMs: number): void {
+  #ship(attachment: Attachment<Node>, upTo: number, sinceMs: number): void {
     const node = this.#node
     if (this.attached !== attachment) {
       this.#shipping = false

@@ -1,14 +1,9 @@
 import type { FaultEvent } from './faults/fault.ts'
 import { drawFault } from './faults/draw.ts'
 import { SimRandom } from './sim-random.ts'
+import type { Weather } from './weather.ts'
 
-/**
- * calm: operators work, nothing breaks. rough: machines and networks break, operators work. wild: the same with wrong
- * clocks. hostile: an admin sends arbitrary CLUSTER commands.
- */
-export const WEATHERS = ['calm', 'rough', 'wild', 'hostile'] as const
-
-export type Weather = (typeof WEATHERS)[number]
+export { type Weather, WEATHERS } from './weather.ts'
 
 /** Everything a run is determined by. Plain data: a failing one is saved as a scenario. */
 export interface Schedule {

@@ -11,8 +11,8 @@ import type { Host } from './network.ts'
 import { ReplicaRole } from './replica-role.ts'
 import { type Aftermath, SimDisk } from './sim-disk.ts'
 import type { SimRandom } from './sim-random.ts'
+import type { Stage } from './stage.ts'
 import { Store } from './store.ts'
-import type { World } from './world.ts'
 
 export const CLIENT_PORT = 7000
 export const BUS_PORT = 17000
@@ -26,7 +26,7 @@ export class SimNode implements Host {
   readonly disk = new SimDisk()
   readonly random: SimRandom
   readonly store: Store
-  readonly replica: ReplicaRole
+  readonly replica: ReplicaRole<SimNode>
   life = 0
   running = false
   powered = true
@@ -43,18 +43,18 @@ export class SimNode implements Host {
   nodeTimeoutMs: number
   #core: ClusterCore | undefined
   #paused = false
-  readonly #world: World
+  readonly #world: Stage<SimNode>
   #inbox: (() => void)[] = []
   readonly #heldWrites: (() => void)[] = []
 
-  constructor(world: World, index: number, random: SimRandom) {
+  constructor(world: Stage<SimNode>, index: number, random: SimRandom) {
     this.#world = world
     this.index = index
     this.ip = `10.${index >> 16}.${(index >> 8) & 255}.${(index & 255) + 1}`
     this.random = random
     this.nodeTimeoutMs = world.schedule.nodeTimeoutMs
     this.store = new Store(random.fork('store'))
-    this.replica = new ReplicaRole(world, this)
+    this.replica = new ReplicaRole<SimNode>(world, this)
   }
 
   get core(): ClusterCore {

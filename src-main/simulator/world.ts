@@ -4,17 +4,20 @@ import type { FaultKind } from './faults/fault.ts'
 import { Digest } from './digest.ts'
 import { Ledger, type Write } from './ledger.ts'
 import { Network } from './network.ts'
-import { Observers } from './observers.ts'
+import { type Observer, Observers } from './observers.ts'
 import { Paths } from './paths.ts'
 import type { Schedule } from './schedule.ts'
 import { BUS_PORT, CLIENT_PORT, SimNode } from './sim-node.ts'
 import { SimRandom } from './sim-random.ts'
-import type { Tampering } from './tampering.ts'
+import type { TamperingWith } from './tampering.ts'
 import { Timeline } from './timeline.ts'
 
 const ACTIVE_SLOTS = 24
 const FORMATION_LIMIT_MS = 60_000
 const JOIN_PERIOD_MS = 100
+
+export type Checker = Observer<SimNode>
+export type Tampering = TamperingWith<SimNode>
 
 /** Something that must never happen, and did. */
 export interface Violation {
@@ -33,7 +36,7 @@ export class World {
   readonly random: SimRandom
   readonly paths: Paths
   readonly network: Network
-  readonly observers = new Observers()
+  readonly observers = new Observers<SimNode>()
   readonly ledger = new Ledger()
   readonly nodes: SimNode[] = []
   readonly activeSlots: readonly number[]

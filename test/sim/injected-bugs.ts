@@ -6,7 +6,7 @@ import { isPrimary } from '../../src-main/engine/cluster/node.ts'
 import type { ClusterState } from '../../src-main/engine/cluster/state.ts'
 import type { Weather } from '../../src-main/simulator/schedule.ts'
 import type { SimNode } from '../../src-main/simulator/sim-node.ts'
-import type { Tampering } from '../../src-main/simulator/tampering.ts'
+import type { Tampering } from '../../src-main/simulator/world.ts'
 
 /** A bug, the invariant that must notice it, and under which weather it shows. */
 export interface InjectedBug {

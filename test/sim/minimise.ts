@@ -1,7 +1,7 @@
 import type { FaultEvent } from '../../src-main/simulator/faults/fault.ts'
 import type { Schedule } from '../../src-main/simulator/schedule.ts'
 import { runSimulation } from './simulate.ts'
-import type { Tampering } from '../../src-main/simulator/tampering.ts'
+import type { Tampering } from '../../src-main/simulator/world.ts'
 
 export interface MinimiseOptions {
   readonly schedule: Schedule

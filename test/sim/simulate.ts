@@ -13,8 +13,7 @@ import { checkCopies } from './invariants/s8-copies.ts'
 import { anyOpenSlot, fixOpenSlots } from '../../src-main/simulator/operator.ts'
 import { drawSchedule, type Schedule, type ScheduleOptions } from '../../src-main/simulator/schedule.ts'
 import type { SimNode } from '../../src-main/simulator/sim-node.ts'
-import type { Tampering } from '../../src-main/simulator/tampering.ts'
-import { type Violation, World } from '../../src-main/simulator/world.ts'
+import { type Tampering, type Violation, World } from '../../src-main/simulator/world.ts'
 
 /** Longest jump of a clock after which liveness can still be expected in time; an hour wrong blocks timers for an hour. */
 const HARMLESS_JUMP_MS = 10_000

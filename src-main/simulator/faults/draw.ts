@@ -1,5 +1,5 @@
-import type { Schedule, Weather } from '../schedule.ts'
 import type { SimRandom } from '../sim-random.ts'
+import type { Weather } from '../weather.ts'
 import { FAULT_KINDS, type FaultEvent, type FaultKind, isWork } from './fault.ts'
 
 const CLOCK_KINDS: readonly FaultKind[] = ['clock-jump', 'clock-drift']
@@ -13,7 +13,7 @@ const HOSTILE = [...ROUGH, ...HOSTILE_KINDS, ...HOSTILE_KINDS, ...HOSTILE_KINDS,
 const KINDS_OF: Readonly<Record<Weather, readonly FaultKind[]>> = { calm: CALM, rough: ROUGH, wild: WILD, hostile: HOSTILE }
 
 /** Draws one fault at a random moment; faults of a schedule overlap as they fall. */
-export function drawFault(random: SimRandom, schedule: Omit<Schedule, 'faults'>): FaultEvent {
+export function drawFault(random: SimRandom, schedule: { readonly weather: Weather; readonly nodes: number; readonly nodeTimeoutMs: number; readonly faultPhaseMs: number }): FaultEvent {
   const kind = random.pick(KINDS_OF[schedule.weather])
   const order = random.shuffled(Array.from({ length: schedule.nodes }, (_, index) => index))
   return {

@@ -7,7 +7,7 @@ import { type ClusterNode, createNode, isFailed, isPrimary, isReplica, isTimedOu
 import { NodeTable } from '../../../src-main/engine/cluster/node-table.ts'
 import { ownedRanges, rangeText } from '../../../src-main/engine/cluster/slot-ranges.ts'
 import { WEATHERS } from '../../../src-main/simulator/schedule.ts'
-import type { Tampering } from '../../../src-main/simulator/tampering.ts'
+import type { Tampering } from '../../../src-main/simulator/world.ts'
 import { runSimulation } from '../../sim/simulate.ts'
 import { id, LoneNode } from './lone-node.ts'
 

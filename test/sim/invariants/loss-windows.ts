@@ -3,9 +3,8 @@ import type { ClusterInput } from '../../../src-main/engine/cluster/inputs.ts'
 import type { StepResult } from '../../../src-main/engine/cluster/core.ts'
 import type { Write } from '../../../src-main/simulator/ledger.ts'
 import { newestClaimant } from '../../../src-main/simulator/operator.ts'
-import type { Checker } from '../../../src-main/simulator/observers.ts'
 import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 
 /** Why Redis Cluster may lose an acknowledged write. */
 export type LossKind = 'async-tail' | 'manual-failover' | 'unconsented-epoch' | 'power' | 'migration'

@@ -2,9 +2,8 @@ import { readU64 } from '../../../src-main/engine/bus/big-endian.ts'
 import { messageTypeOf } from '../../../src-main/engine/bus/decode.ts'
 import { AT } from '../../../src-main/engine/bus/layout.ts'
 import type { Bytes } from '../../../src-main/engine/bytes.ts'
-import type { Checker } from '../../../src-main/simulator/observers.ts'
 import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 
 /**
  * S1: one vote per voter and epoch, also across restarts, and one winner per shard and epoch. Read from the bytes that

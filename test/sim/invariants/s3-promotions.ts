@@ -6,9 +6,8 @@ import type { ClusterEvent } from '../../../src-main/engine/cluster/events.ts'
 import type { StepResult } from '../../../src-main/engine/cluster/core.ts'
 import type { ClusterInput } from '../../../src-main/engine/cluster/inputs.ts'
 import { isPrimary } from '../../../src-main/engine/cluster/node.ts'
-import type { Checker } from '../../../src-main/simulator/observers.ts'
 import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 
 /**
  * S3: nobody becomes a primary without votes of a majority, but by an operator's takeover or reset; and no replica stands

@@ -1,7 +1,6 @@
 import { isPrimary } from '../../../src-main/engine/cluster/node.ts'
-import type { Checker } from '../../../src-main/simulator/observers.ts'
 import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 
 const SLACK_MS = 200
 /** A wrong clock elsewhere may make a gossiped pong look this much younger (clusterProcessGossipSection). */

@@ -1,6 +1,5 @@
-import type { Checker } from '../../../src-main/simulator/observers.ts'
 import { newestClaimant } from '../../../src-main/simulator/operator.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 import { type LossKind, LossWindows } from './loss-windows.ts'
 
 /**

@@ -1,10 +1,9 @@
 import type { StepResult } from '../../../src-main/engine/cluster/core.ts'
 import type { ClusterInput } from '../../../src-main/engine/cluster/inputs.ts'
 import { isPrimary } from '../../../src-main/engine/cluster/node.ts'
-import type { Checker } from '../../../src-main/simulator/observers.ts'
 import { newestClaimant } from '../../../src-main/simulator/operator.ts'
 import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 
 /**
  * S7: once views have converged a slot is claimed by one node, its keys are there and nowhere else, and no write is

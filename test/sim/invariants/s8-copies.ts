@@ -1,7 +1,6 @@
 import { decodeMessage, messageTypeOf } from '../../../src-main/engine/bus/decode.ts'
 import { encodeMessage } from '../../../src-main/engine/bus/encode.ts'
-import type { Checker } from '../../../src-main/simulator/observers.ts'
-import type { World } from '../../../src-main/simulator/world.ts'
+import type { Checker, World } from '../../../src-main/simulator/world.ts'
 
 /** Heartbeats are many and alike; one in so many is checked, and every message of another type. */
 const HEARTBEAT_SAMPLE = 16
