@@ -160,6 +160,14 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
       await page.getByTestId('confirm-confirm').click()
       await expect.poll(() => ask(a, 'dbsize'), WAIT).toBe('0')
     })
+
+    it('nodes that were all killed can be started again, although none answers', async () => {
+      const all = Array.from({ length: 6 }, (_, index) => a + index)
+      await fromMenuOf(page, all, 'sandbox-kill')
+      await page.getByTestId('broken').waitFor(WAIT)
+      await fromMenuOf(page, all, 'sandbox-start')
+      await page.getByTestId('broken').waitFor({ state: 'detached', ...WAIT })
+    })
   })
 
   it('where sentinels watch, a replica is cut off by its edge and a sentinel is paused', async () => {
@@ -208,6 +216,7 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
     client.disconnect()
   })
 
+  // So many nodes start in time only on a quiet machine.
   it.runIf(TELLS_ALL_STORIES)('on the canvas of 150 nodes, a lasso cuts some off', { timeout: 240_000 }, async () => {
     await start(150, async (dialog) => {
       await dialog.getByRole('spinbutton', { name: 'Primaries' }).fill('25')
