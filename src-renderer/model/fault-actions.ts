@@ -1,7 +1,7 @@
 import type { Fault, FaultKind, SandboxInfo } from '../../src-main/contract/model.ts'
 import type { Act, Action, ActionName, Scene } from './action.ts'
 import { type NodeAction, nodeActions } from './node-actions.ts'
-import { isFaulty, marksByPort } from './standing-faults.ts'
+import { isFaulty } from './standing-faults.ts'
 
 /* The faults that a sandbox's nodes and links can be given. Nodes are named by their ports, because sentinels are no part of a topology. */
 
@@ -32,9 +32,10 @@ export function faultActions(wanted: readonly number[], scene: Scene): Action[] 
   const ports = wanted.filter((port) => sandbox?.nodes.some((node) => node.port === port && node.status !== 'starting'))
   if (sandbox === undefined || ports.length === 0) return []
   const { sandboxId } = sandbox
-  const marks = marksByPort(sandbox)
+  const { links, fullDisks, clocks } = sandbox.faults
+  const faulty = new Set([...links.flatMap(({ from, to }) => [from, to]), ...fullDisks, ...clocks.map(({ port }) => port)])
   const hasOthers = ports.length < sandbox.nodes.length
-  const needsHealing = ports.some((port) => marks.get(port)?.some((mark) => mark !== 'pause'))
+  const needsHealing = ports.some((port) => faulty.has(port))
   return [
     unlessBarred('fault-restart-empty', 'restart-empty', sandbox, cause(sandbox, { kind: 'restart-empty', ports })),
     ...(hasOthers ? [unlessBarred('fault-cut', 'cut', sandbox, cause(sandbox, { kind: 'cut', ports })), unlessBarred('fault-links', 'slow', sandbox, { do: 'ask-fault', sandboxId, about: 'links', ports })] : []),

@@ -16,17 +16,14 @@ export function troublesOf({ isCut, delayMs, lossPercent }: FaultyLink): LinkTro
   return isCut ? ['cut'] : [...(delayMs > 0 ? ['slow' as const] : []), ...(lossPercent > 0 ? ['lossy' as const] : [])]
 }
 
-/** What is wrong at each node. A link counts for both of its ends. */
-export function marksByPort({ faults, nodes }: Sandbox): ReadonlyMap<number, readonly FaultMark[]> {
+/** What is wrong at each node. A link counts for both of its ends, but a partition only for its smaller side, or all nodes would look alike. */
+export function marksByPort(sandbox: Sandbox): ReadonlyMap<number, readonly FaultMark[]> {
   const marks = new Map<number, FaultMark[]>()
-  const add = (port: number, mark: FaultMark): void => {
-    const known = marks.get(port) ?? []
-    if (!known.includes(mark)) marks.set(port, [...known, mark])
+  for (const fault of standingFaults(sandbox)) {
+    const others = ('others' in fault && fault.others) || []
+    const isPartition = others.length > 0 && fault.ports.length + others.length === sandbox.nodes.length
+    for (const port of isPartition ? others : [...fault.ports, ...others]) marks.set(port, [...new Set([...(marks.get(port) ?? []), fault.kind])])
   }
-  for (const { port, status } of nodes) if (status === 'paused') add(port, 'pause')
-  for (const port of faults.fullDisks) add(port, 'disk-full')
-  for (const { port } of faults.clocks) add(port, 'clock-jump')
-  for (const link of faults.links) for (const trouble of troublesOf(link)) for (const port of [link.from, link.to]) add(port, trouble)
   return marks
 }
 

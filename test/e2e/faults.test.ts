@@ -5,7 +5,6 @@ import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { freePortRow } from '../support/free-ports.ts'
 import { isMissing } from '../support/program.ts'
 import { fromMenuOf, LOOK, lookAt, WAIT } from './breaking.ts'
-import { TELLS_ALL_STORIES } from './changing.ts'
 import { Workbench } from './workbench.ts'
 
 let workbench: Workbench
@@ -217,9 +216,9 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
   })
 
   // So many nodes start in time only on a quiet machine.
-  it.runIf(TELLS_ALL_STORIES)('on the canvas of 150 nodes, a lasso cuts some off', { timeout: 240_000 }, async () => {
-    await start(150, async (dialog) => {
-      await dialog.getByRole('spinbutton', { name: 'Primaries' }).fill('25')
+  it.each(process.env.SLOTSCOPE_LARGE_SANDBOX === '1' ? [150] : [])('on the canvas of %i nodes, a lasso cuts some off', { timeout: 240_000 }, async (nodeCount) => {
+    await start(nodeCount, async (dialog) => {
+      await dialog.getByRole('spinbutton', { name: 'Primaries' }).fill(String(nodeCount / 6))
       await dialog.locator('input[name=replicas]').fill('5')
     })
     const canvas = (await page.getByTestId('dense-graph').boundingBox(WAIT))!

@@ -88,6 +88,7 @@
   }
 
   .picked {
+    stroke: var(--ink);
     fill: color-mix(in srgb, var(--accent) 10%, transparent);
   }
 

@@ -85,7 +85,7 @@
 
   rect {
     fill: none;
-    stroke: var(--accent);
+    stroke: var(--ink);
     stroke-width: 2.5;
   }
 </style>

@@ -67,6 +67,11 @@ describe('standing faults', () => {
     expect(told(faulty({ links: cut([7001, 7002, 7004, 7005], [7000, 7003]) }))).toEqual(['Cut: 7000, 7003 ↔ all others'])
   })
 
+  it('mark only the smaller side of a partition, whichever way it goes', () => {
+    const inward = PORTS.slice(1).map((from) => way(from, 7000))
+    for (const links of [cut([7000], PORTS.slice(1)), inward]) expect([...marksByPort(faulty({ links }))]).toEqual([[7000, ['cut']]])
+  })
+
   it('tell each kind with its amount', () => {
     const sandbox = paused(7005, faulty({ links: [way(7000, 7003, { delayMs: 1500, lossPercent: 5 })], fullDisks: [7001], clocks: [{ port: 7002, offsetMs: -7_200_000 }] }))
     expect(told(sandbox)).toEqual(['Slow 1,500 ms: 7000 → 7003', 'Lossy 5%: 7000 → 7003', 'Paused: 7005', 'Disk full: 7001', 'Clock −2 h: 7002'])
