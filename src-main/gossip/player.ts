@@ -11,7 +11,8 @@ export class PlaybackEnded extends Error {
 
 /** Past this the thread ends, and the app goes on. In Electron the heaps of all threads share 4 GB. */
 const MOST_HEAP_MB = Math.min(process.versions['electron'] === undefined ? 8192 : 3072, Math.floor(totalmem() / 2 ** 21))
-const YOUNG_GENERATION_MB = 96
+/** Room for a wave of pings in a large cluster. Messages that outlive a collection would pile up in the old generation. */
+const YOUNG_GENERATION_MB = Math.min(384, Math.floor(MOST_HEAP_MB / 8))
 
 /** Runs a playback in a thread, and asks it questions. */
 export class Player {

@@ -1,5 +1,5 @@
 import { applyFault, disturb, endAllFaults } from '../simulator/faults/apply.ts'
-import { formLarge, type LargeCluster, losePrimaries, REPLACED_WITHIN_TIMEOUTS } from '../simulator/large.ts'
+import { type LargeCluster, losePrimaries, REPLACED_WITHIN_TIMEOUTS } from '../simulator/large.ts'
 import { World } from '../simulator/world.ts'
 import type { PlaybackState } from './gossip-data.ts'
 import { IDLE_MS, scheduleOf } from './plan.ts'
@@ -28,7 +28,7 @@ export class ScenarioRun {
   constructor(scenario: Scenario) {
     this.#scenario = scenario
     const { nodes } = (this.world = new World(scheduleOf(scenario)))
-    this.#progress = () => nodes.reduce((sum, node) => sum + (node.isStarted ? node.core.view.nodes.size : 0), 0) / nodes.length ** 2
+    this.#progress = () => nodes.reduce((sum, node) => sum + (node.isStarted ? this.world.knows(node) : 0), 0) / nodes.length ** 2
   }
 
   state(): Pick<PlaybackState, 'phase' | 'progress' | 'formedMs' | 'idleFaults' | 'problem'> {
@@ -38,7 +38,7 @@ export class ScenarioRun {
   /** Returns when the scenario is over. */
   play(onFormed: () => void): void {
     const { world } = this
-    if ('large' in this.#scenario || world.nodes.length > FORMED_AT_ONCE) formLarge(world)
+    if ('large' in this.#scenario || world.nodes.length > FORMED_AT_ONCE) world.boot()
     else world.form()
     if (!world.failed) {
       this.#formedMs = world.timeline.nowMs

@@ -12,18 +12,12 @@ export interface LargeCluster {
   readonly seed: number
 }
 
-/** So many that what is under way at one moment fits into memory. */
-const JOINING_AT_ONCE = 20
 /** Elections of many shards at the same moment split the votes; the losers of a round try again after four node timeouts. */
 export const REPLACED_WITHIN_TIMEOUTS = 40
 
 export function largeSchedule({ seed, nodes, nodeTimeoutMs }: LargeCluster): Schedule {
   const base = drawSchedule({ seed, nodes: 6, weather: 'calm' })
   return { ...base, nodes, primaries: Math.floor(nodes / 2), nodeTimeoutMs, clients: 0, baseDelayMs: 1, jitterMs: 2, faults: [] }
-}
-
-export function formLarge(world: World): void {
-  world.form(JOINING_AT_ONCE)
 }
 
 /** Takes the power from the first `kill` primaries. Answers whether every living node saw each of them replaced in time. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import { type Bytes, plain } from '../engine/bytes.ts'
 import { MessageFramer } from '../engine/bus/framing.ts'
 import type { ClusterInput } from '../engine/cluster/inputs.ts'
 import type { Paths } from './paths.ts'
@@ -67,6 +67,8 @@ export class Network {
   lossRate = 0
   /** Repeat the last messages of a broken connection on the next one between the same two. */
   duplicating = false
+  /** Machines take turns over this time to open their new connections. */
+  connectingSpreadMs = 0
   readonly #timeline: Timeline
   readonly #paths: Paths
   readonly #random: SimRandom
@@ -97,6 +99,7 @@ export class Network {
     }
     const end = new End(from, peer)
     this.#open(end, linkId)
+    end.readyMs = this.#timeline.nowMs + Math.floor((this.connectingSpreadMs * from.index) / this.#hosts.size)
     this.#ship(end, { kind: 'syn' })
   }
 
@@ -105,7 +108,7 @@ export class Network {
     if (!end?.open) return
     if (this.duplicating && end.isDialler) this.#remember(end, bytes)
     if (end.early) end.early.push(bytes)
-    else this.#ship(end, { kind: 'data', bytes })
+    else this.#ship(end, { kind: 'data', bytes: plain(bytes) })
   }
 
   close(from: Host, linkId: number): void {

@@ -1,3 +1,4 @@
+import type { SlotRange } from '../engine/cluster/slot-ranges.ts'
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { Client } from './clients.ts'
 import type { FaultKind } from './faults/fault.ts'
@@ -14,7 +15,6 @@ import { Timeline } from './timeline.ts'
 
 const ACTIVE_SLOTS = 24
 const FORMATION_LIMIT_MS = 60_000
-const JOIN_PERIOD_MS = 100
 
 export type Checker = Observer<SimNode>
 export type Tampering = TamperingWith<SimNode>
@@ -123,23 +123,42 @@ export class World {
     else this.#slowReplicas.delete(replica)
   }
 
-  /** Forms the cluster as a create tool would, so many nodes joining every 100 ms, and starts the clients. */
-  form(joiningAtOnce = this.nodes.length): void {
+  /** Forms the cluster as a create tool would, and starts the clients. */
+  form(): void {
     const { nodes, schedule } = this
     for (const node of nodes) node.start()
-    this.#assignSlots()
+    for (const node of nodes.slice(0, schedule.primaries)) {
+      const { start, end } = this.#slotsOf(node)
+      node.admin({ kind: 'add-slots', slots: Array.from({ length: end - start + 1 }, (_, at) => start + at) })
+    }
     for (const node of nodes) node.admin({ kind: 'set-config-epoch', epoch: BigInt(node.index + 1) })
-    for (const node of nodes.slice(1)) {
-      node.admin({ kind: 'meet', ip: this.node(0).ip, port: CLIENT_PORT, busPort: BUS_PORT })
-      if (node.index % joiningAtOnce === 0) this.run(JOIN_PERIOD_MS)
+    for (const node of nodes.slice(1)) node.admin({ kind: 'meet', ip: this.node(0).ip, port: CLIENT_PORT, busPort: BUS_PORT })
+    if (!this.#untilConnected()) return this.#unformed('meet')
+    for (const node of nodes.slice(schedule.primaries)) node.admin({ kind: 'replicate', nodeId: this.node(node.index % schedule.primaries).core.myself.id })
+    this.#startClientsWhenReady()
+  }
+
+  /**
+   * Starts a large cluster quickly: each node finds all members in its `nodes.conf`. Connections open one after the other, so that the first
+   * pings are not all in memory at once. Until all are open, heartbeats carry no gossip, for nobody has news.
+   */
+  boot(): void {
+    const { nodes, network, schedule } = this
+    const ids = nodes.map((node) => node.random.hex(40))
+    const lines = nodes.map((node) => this.#confLineOf(node, ids))
+    network.connectingSpreadMs = Math.floor(schedule.nodeTimeoutMs / 2)
+    for (const node of nodes) {
+      const own = lines.with(node.index, lines[node.index]!.replace(/ (?=master|slave)/, ' myself,'))
+      node.disk.write(`${own.join('\n')}\nvars currentEpoch ${schedule.primaries} lastVoteEpoch 0\n`, true)
+      node.clock.useSmallTimes()
+      node.start()
+      limitGossip(node, 0)
     }
-    if (!this.runUntil(() => nodes.every((node) => this.knows(node) === nodes.length), FORMATION_LIMIT_MS)) return this.#unformed('meet')
-    for (const node of nodes.slice(schedule.primaries)) {
-      node.admin({ kind: 'replicate', nodeId: this.node(node.index % schedule.primaries).core.myself.id })
-    }
-    if (!this.runUntil(() => nodes.every((node) => this.#ready(node)), FORMATION_LIMIT_MS)) return this.#unformed('become ready')
-    for (let client = 0; client < schedule.clients; client++) new Client(this, this.random.fork(`client ${client}`)).start()
-    this.writing = true
+    const isConnected = this.#untilConnected()
+    network.connectingSpreadMs = 0
+    for (const node of nodes) limitGossip(node, undefined)
+    if (!isConnected) return this.#unformed('connect')
+    this.#startClientsWhenReady()
   }
 
   /** How many nodes this one has a connection to, itself included. */
@@ -153,17 +172,37 @@ export class World {
     return node.core.state === 'ok' && (node.index < this.schedule.primaries || node.replica.attached !== undefined)
   }
 
-  #assignSlots(): void {
+  #untilConnected(): boolean {
+    return this.runUntil(() => this.nodes.every((node) => this.knows(node) === this.nodes.length), FORMATION_LIMIT_MS + this.network.connectingSpreadMs)
+  }
+
+  #startClientsWhenReady(): void {
+    if (!this.runUntil(() => this.nodes.every((node) => this.#ready(node)), FORMATION_LIMIT_MS)) return this.#unformed('become ready')
+    for (let client = 0; client < this.schedule.clients; client++) new Client(this, this.random.fork(`client ${client}`)).start()
+    this.writing = true
+  }
+
+  #slotsOf({ index }: SimNode): SlotRange {
     const share = SLOT_COUNT / this.schedule.primaries
-    for (const node of this.nodes.slice(0, this.schedule.primaries)) {
-      const [first, end] = [Math.round(node.index * share), Math.round((node.index + 1) * share)]
-      node.admin({ kind: 'add-slots', slots: Array.from({ length: end - first }, (_, at) => first + at) })
-    }
+    return { start: Math.round(index * share), end: Math.round((index + 1) * share) - 1 }
+  }
+
+  /** Every node has answered a ping before, so none is due at once. */
+  #confLineOf(node: SimNode, ids: readonly string[]): string {
+    const shard = node.index % this.schedule.primaries
+    const who = `${ids[node.index]} ${node.ip}:${CLIENT_PORT}@${BUS_PORT}`
+    if (shard !== node.index) return `${who} slave ${ids[shard]} 0 1 ${shard + 1} connected`
+    const { start, end } = this.#slotsOf(node)
+    return `${who} master - 0 1 ${shard + 1} connected ${start}-${end}`
   }
 
   #unformed(what: string): void {
     if (!this.failed) this.violate('setup', `the nodes did not ${what} within ${FORMATION_LIMIT_MS} ms`)
   }
+}
+
+function limitGossip(node: SimNode, mostGossipEntries: number | undefined): void {
+  node.step({ kind: 'config', config: { ...node.core.config, mostGossipEntries } })
 }
 
 function drawSlots(random: SimRandom): number[] {

@@ -1,5 +1,5 @@
 import { isFailed } from '../../src-main/engine/cluster/node.ts'
-import { formLarge, type LargeCluster, largeSchedule, losePrimaries, REPLACED_WITHIN_TIMEOUTS } from '../../src-main/simulator/large.ts'
+import { type LargeCluster, largeSchedule, losePrimaries, REPLACED_WITHIN_TIMEOUTS } from '../../src-main/simulator/large.ts'
 import { World } from '../../src-main/simulator/world.ts'
 import { checkVotes } from './invariants/s1-votes.ts'
 import { checkEpochs } from './invariants/s2-epochs.ts'
@@ -12,13 +12,13 @@ export interface LargeRun extends LargeCluster {
 }
 
 /**
- * One large cluster: forms it node by node, lets it idle, and takes many primaries away at once. Votes, epochs and
+ * One large cluster: starts it, lets it idle, and takes many primaries away at once. Votes, epochs and
  * promotions are checked after every event. Answers whether every living node saw each of them replaced.
  */
 export function runLarge(options: LargeRun): boolean {
   const world = new World(largeSchedule(options))
   for (const checker of [checkVotes(world), checkEpochs(world), checkPromotions(world)]) world.observers.add(checker)
-  measure(world, options, `${options.nodes} nodes formed`, () => formLarge(world))
+  measure(world, options, `${options.nodes} nodes formed`, () => world.boot())
   if (!world.failed) measure(world, options, 'idle', () => world.run(options.idleMs))
   const living = world.nodes.slice(options.kill)
   let replaced = false

@@ -26,6 +26,8 @@ export interface ClusterConfig {
   readonly announcePort: number
   readonly announceBusPort: number
   readonly announceHostname: string
+  /** A lower limit than usual for the healthy nodes that a heartbeat tells about. No setting leads here; the simulator uses it. */
+  readonly mostGossipEntries?: number | undefined
 }
 
 /** Redis's defaults for a node that serves clients on `port` and the bus on `busPort`. */

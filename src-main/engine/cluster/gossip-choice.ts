@@ -31,7 +31,7 @@ export function chooseGossip(step: Step, link: ClusterLink): GossipEntry[] {
   let fresh = state.nodes.size - 2 - entries.length
   const least = step.nowMs - link.createdMs < YOUNG_LINK_MS ? YOUNG_LINK_ENTRIES : 3
   const share = Math.min(Math.floor(state.nodes.size / 10), MOST_ENTRIES) - entries.length
-  const wanted = entries.length + Math.min(Math.max(least, share), fresh)
+  const wanted = entries.length + Math.min(Math.max(least, share), fresh, step.config.mostGossipEntries ?? MOST_ENTRIES)
   let tries = (wanted - entries.length) * 3
   while (fresh > 0 && entries.length < wanted && tries > 0) {
     // A draw brings each limit at most one nearer, so this many are needed in any case.
