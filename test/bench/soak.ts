@@ -58,8 +58,8 @@ async function soakFor(minutes: number, call: Call, threads: InspectedThreads): 
   const { nodes } = await call('sandbox.up', { keep: true })
   const load = new SteadyLoad(nodes.map(({ host, port }) => ({ host, port })))
   try {
-    // Code that runs for the first time is compiled into the heap, which is no leak. So each fault comes once before the count begins.
-    for (let turn = 0; turn < FAULTS.length; turn++) await survive(turn, call, load)
+    // Code is compiled into the heap as it is used, which is no leak. So each fault comes twice before the count begins.
+    for (let turn = 0; turn < 2 * FAULTS.length; turn++) await survive(turn, call, load)
     await sleep(MINUTE_MS - FAULT_MS)
     const before = await threads.heapsBytes()
     const [startMs, doneBefore, failedBefore] = [performance.now(), load.doneCount, load.failedCount]
