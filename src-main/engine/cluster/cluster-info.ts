@@ -26,11 +26,10 @@ export function clusterInfoText(state: Readonly<ClusterState>): string {
 
 function countSlots(state: Readonly<ClusterState>): { assigned: number; pfail: number; fail: number } {
   const counts = { assigned: 0, pfail: 0, fail: 0 }
-  for (const owner of state.slotOwners) {
-    if (!owner) continue
-    counts.assigned++
-    if (isFailed(owner)) counts.fail++
-    else if (isTimedOut(owner)) counts.pfail++
+  for (const node of state.nodes) {
+    counts.assigned += node.slotCount
+    if (isFailed(node)) counts.fail += node.slotCount
+    else if (isTimedOut(node)) counts.pfail += node.slotCount
   }
   return counts
 }

@@ -33,17 +33,16 @@ export function found(step: Step, members: readonly FoundingMember[]): AdminRepl
 function problemWith(members: readonly FoundingMember[], myId: string): string | undefined {
   const byId = new Map(members.map((member) => [member.nodeId, member]))
   if (byId.size !== members.length || !byId.has(myId)) return 'every member must be named once, this node among them'
-  const dealt = new Set<number>()
+  const dealt = new Uint8Array(SLOT_COUNT)
   for (const { nodeId, primaryId, ranges } of members) {
     if (!isNodeId(nodeId)) return `${nodeId} is no node id`
     const primary = primaryId === undefined ? undefined : byId.get(primaryId)
     if (primaryId !== undefined && (!primary || primary.primaryId !== undefined || ranges.length > 0)) return `${nodeId} cannot be a replica of ${primaryId}`
     for (const { start, end } of ranges) {
       if (start < 0 || end >= SLOT_COUNT) return `no slots ${start}-${end}`
-      for (let slot = start; slot <= end; slot++) {
-        if (dealt.has(slot)) return `slot ${slot} is dealt twice`
-        dealt.add(slot)
-      }
+      const twice = dealt.subarray(start, end + 1).indexOf(1)
+      if (twice !== -1) return `slot ${start + twice} is dealt twice`
+      dealt.fill(1, start, end + 1)
     }
   }
   return undefined
