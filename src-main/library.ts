@@ -3,7 +3,7 @@ import { type Address, factsOf, type SandboxFacts } from './sandbox/facts.ts'
 import { type FaultCalls, faultCalls, type LinkOptions, type Ports } from './sandbox/faults/fault-calls.ts'
 import type { StandingFaults } from './sandbox/faults/fault-data.ts'
 import { Sandbox } from './sandbox/sandbox.ts'
-import type { SandboxOptions } from './sandbox/options.ts'
+import { besideTests, type SandboxOptions } from './sandbox/options.ts'
 import type { SandboxNode, SandboxSnapshot } from './sandbox/snapshot.ts'
 
 export { SandboxRefusal } from './sandbox/refusal.ts'
@@ -28,7 +28,7 @@ export interface RunningSandbox extends SandboxFacts, FaultCalls, AsyncDisposabl
  * agree, and a replica could take over at once. @throws SandboxRefusal, whose code says why the nodes cannot start
  */
 export async function startSandbox(options: SandboxOptions = {}): Promise<RunningSandbox> {
-  const sandbox = new Sandbox(options)
+  const sandbox = new Sandbox(besideTests(options))
   const { readyMs = 0 } = await sandbox.start()
   return Object.assign(factsOf(sandbox), faultCalls((fault) => sandbox.inject(fault)), {
     readyMs,

@@ -102,3 +102,8 @@ export function defaultThreadCount(nodes: number, cores = availableParallelism()
   if (nodes > MOST_NODES_ON_SOCKETS) return 1
   return Math.max(1, Math.min(Math.ceil(nodes / nodesPerThread), Math.max(2, cores - 1)))
 }
+
+/** On two cores, the tests need one. A second thread for the nodes would then only make them start later. */
+export function besideTests(options: SandboxOptions, cores = availableParallelism()): SandboxOptions {
+  return cores <= 2 && options.threads === undefined ? { ...options, threads: 1 } : options
+}

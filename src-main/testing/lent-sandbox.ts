@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { TLS_FILES, TLS_FOLDER } from '../sandbox/access/tls-files.ts'
 import { type Address, factsOf, type SandboxFacts } from '../sandbox/facts.ts'
 import { HOST } from '../sandbox/host.ts'
+import { besideTests } from '../sandbox/options.ts'
 import { setAside } from '../sandbox/ports.ts'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import { Sandbox } from '../sandbox/sandbox.ts'
@@ -87,7 +88,7 @@ export class LentSandbox {
   /** It never has a name, so it never starts on kept data. */
   #newSandbox(): Sandbox {
     const sandbox: Sandbox = new Sandbox({
-      ...this.options,
+      ...besideTests(this.options),
       port: this.#lasting?.port ?? this.options.port,
       onChange: () => this.#running !== undefined && this.#onChange(this.#running.facts),
       // At this step the sandbox has its folder, and no node has read the certificates yet.
