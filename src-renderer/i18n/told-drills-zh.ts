@@ -48,6 +48,7 @@ export const DRILLS: readonly Rule[] = [
   [/^This is not YAML \((.*)\)\.$/s, (why) => `这不是 YAML（${why}）。`],
   [/^A drill may have at most (\d+) characters\.$/, (most) => `演练文件最多 ${most} 个字符。`],
   [/^another drill or experiment is going on$/, '另一个演练或实验正在进行。'],
+  [/^nobody has done this step for (\d+) minutes$/, (minutes) => `这一步已经 ${minutes} 分钟没有人做了。`],
   [/^there is no such run$/, '没有这次运行。'],
   [/^waited (\d+) s in vain until (.+)$/, (seconds, what) => `等待了 ${seconds} 秒，仍未发生：${what}`],
   [/^node (\d+) is no primary with a replica any more$/, (port) => `节点 ${port} 已不再是带副本的主节点。`],

@@ -6,7 +6,7 @@ import type { Check, DrillStep, Operation, RunReport } from '../drill-data.ts'
 import { ExampleKeys } from '../stage/example-keys.ts'
 import type { Play } from '../stage/play.ts'
 import { changeRequestOf, SlotMove } from '../stage/slot-move.ts'
-import type { Stage } from '../stage/stage.ts'
+import { RunFailure, type Stage } from '../stage/stage.ts'
 import { Writers } from '../stage/writers.ts'
 import { Stopwatch } from '../stopwatch/stopwatch.ts'
 import type { Drill } from './drill-schema.ts'
@@ -19,6 +19,8 @@ const WRITE_PAUSE_MS = 20
 const LEAD_MS = 500
 /** Until `finish-reshard`, a reshard is slowed down to about this time. So it is still going on when the user has found the next step. */
 const RESHARD_S = 300
+/** The writers go on while a drill waits, and their lists would fill the memory of a machine that is left alone. */
+const MOST_WAIT_MINUTES = 30
 const LINK_FAULTS: readonly unknown[] = ['cut', 'slow', 'lossy']
 
 interface Step extends Omit<DrillStep, 'status' | 'checks'> {
@@ -126,7 +128,8 @@ export class DrillPlay implements Play {
     const notice = await noticeOf(this.#stage, action)
     this.#isAsked = false
     step.status = 'due'
-    const who = await this.#stage.until(async () => ((await notice.hasHappened()) ? 'user' : this.#isAsked && 'drill'), Infinity, notice.everyMs)
+    const who = await this.#stage.until(async () => ((await notice.hasHappened()) ? 'user' : this.#isAsked && 'drill'), MOST_WAIT_MINUTES * 60_000, notice.everyMs)
+    if (who === undefined) throw new RunFailure(`nobody has done this step for ${MOST_WAIT_MINUTES} minutes`)
     return who === 'user'
   }
 
