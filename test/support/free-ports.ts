@@ -27,6 +27,8 @@ export async function freePortRow(count: number): Promise<number> {
 }
 
 async function take(port: number): Promise<boolean> {
+  // Sandboxes that choose their own ports begin at 7000. Their bus ports lie here, and are theirs even while nothing listens.
+  if (port >= 17000 && port < 18000) return false
   return (await isFree(port)) && (await isFree(port + 10000)) && (await reservePort(port))
 }
 
