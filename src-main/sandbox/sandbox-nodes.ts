@@ -112,13 +112,13 @@ export class SandboxNodes {
 
   /** Stops the node if it is running, and starts it again on its data. Its files tell it who it was, so it stays the same node. */
   async restart(port: number, savesData: boolean): Promise<void> {
-    if (this.#isUp(port)) await this.stop(port, savesData)
+    if (this.isUp(port)) await this.stop(port, savesData)
     await this.#startAgain(port)
   }
 
   /** The same, but it finds no keys. The files that have them are not deleted but moved to a folder beside them. */
   async restartEmpty(port: number, savesData: boolean): Promise<void> {
-    if (this.#isUp(port)) await (savesData ? this.stop(port, true) : this.kill(port))
+    if (this.isUp(port)) await (savesData ? this.stop(port, true) : this.kill(port))
     const folder = this.folder.nodeFolder(port)
     const names = DATA_FILES.filter((name) => existsSync(join(folder, name)))
     const aside = names.length === 0 ? '' : mkdtempSync(join(folder, 'set-aside-'))
@@ -126,7 +126,7 @@ export class SandboxNodes {
     await this.#startAgain(port)
   }
 
-  #isUp(port: number): boolean {
+  isUp(port: number): boolean {
     return ['running', 'paused'].includes(this.board.at(port).status)
   }
 

@@ -148,6 +148,16 @@ describe('faults that only built-in nodes have', () => {
     await untilAnswer(primary, `SET ${KEY} 2`, /^OK$/)
   })
 
+  it.each([false, true])('a node with a full disk is not stopped in an orderly way, for it would lose its keys (kept: %s)', async (keep) => {
+    const [primary] = await start({ mode: 'replication', replicas: 1, keep })
+    await ask(primary, 'SET', KEY, 'kept')
+    await sandbox.fillDisk(primary)
+    for (const stop of [sandbox.restart, sandbox.shutdown]) await expect(stop(primary)).rejects.toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('its disk is full') })
+    await sandbox.heal()
+    await sandbox.restart(primary)
+    await untilAnswer(primary, `GET ${KEY}`, /^kept$/)
+  })
+
   it('a clock that jumps lets keys expire, and stays wrong after a restart', async () => {
     const [primary, replica] = await start({ mode: 'replication', replicas: 1 })
     const hoursAhead = async (port: number): Promise<number> => Math.abs(Math.round((Number((await ask(port, 'TIME')).split(' ')[0]) - Date.now() / 1000) / 3600))
