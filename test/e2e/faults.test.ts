@@ -116,6 +116,9 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
       await fromMenuOf(page, [a], 'fault-disk-full')
       await page.getByTestId(`fault-disk-full-${a}`).waitFor()
       await expect(ask(a, 'save')).rejects.toThrow()
+      // Healed first: a node with a full disk ends itself when it has to note that another has failed.
+      await healAll()
+      expect(await ask(a, 'save')).toBe('OK')
       await fromMenuOf(page, [b], 'fault-clock-jump')
       await lookAt(page, 'faults-clock')
       await page.getByTestId('fault-submit').click()
@@ -128,7 +131,7 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
       await lookAt(page, 'faults-marks')
       expect(await Promise.race([pong, 'waits'])).toBe('waits')
       await healAll()
-      expect([await pong, await ask(a, 'save')]).toEqual(['PONG', 'OK'])
+      expect(await pong).toBe('PONG')
       expect(await aheadS()).toBeLessThan(60)
     })
 
