@@ -1,19 +1,25 @@
 import type * as v from 'valibot'
 import { appSchemas, type AppAnswers, type AppEvents } from './app.ts'
+import { bulkSchemas, type BulkAnswers, type BulkEvents } from './bulk.ts'
 import { clientRedirectSchemas, type ClientRedirectAnswers, type ClientRedirectEvents } from './client-redirects.ts'
 import { connectionSchemas, type ConnectionAnswers, type ConnectionEvents } from './connections.ts'
 import { deploySchemas, type DeployAnswers } from './deploy.ts'
 import { drillSchemas, type DrillAnswers, type DrillEvents } from './drills.ts'
+import { figureSchemas, type FigureAnswers, type FigureEvents } from './figures.ts'
 import { gossipSchemas, type GossipAnswers, type GossipEvents } from './gossip.ts'
+import { keySchemas, type KeyAnswers, type KeyEvents } from './keys.ts'
 import { labSchemas, type LabAnswers } from './lab.ts'
+import { listeningSchemas, type ListeningAnswers, type ListeningEvents } from './listening.ts'
 import { partitionSchemas, type PartitionAnswers } from './partition.ts'
 import { proxySchemas, type ProxyAnswers } from './proxy.ts'
 import { sandboxSchemas, type SandboxAnswers, type SandboxEvents } from './sandboxes.ts'
+import { sizeSchemas, type SizeAnswers, type SizeEvents } from './sizes.ts'
 import { slotSchemas, type SlotAnswers } from './slots.ts'
 import { terminalSchemas, type TerminalAnswers, type TerminalEvents } from './terminal.ts'
 import { topologySchemas, type TopologyAnswers, type TopologyEvents } from './topology.ts'
 import { traceSchemas, type TraceAnswers, type TraceEvents } from './traces.ts'
 import { tribSchemas, type TribAnswers, type TribEvents } from './trib.ts'
+import { valueSchemas, type ValueAnswers, type ValueEvents } from './values.ts'
 
 /*
  * The contract between the renderer and everything else: calls, with the schema of each argument and the type of each answer, and events.
@@ -37,13 +43,21 @@ export const callSchemas = {
   ...topologySchemas,
   ...traceSchemas,
   ...tribSchemas,
+  ...keySchemas,
+  ...valueSchemas,
+  ...bulkSchemas,
+  ...sizeSchemas,
+  ...figureSchemas,
+  ...listeningSchemas,
 } as const
 
 /** Answer types by call name. */
-export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers {}
+export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers,
+  KeyAnswers, ValueAnswers, BulkAnswers, SizeAnswers, FigureAnswers, ListeningAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
-export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents {}
+export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents,
+  KeyEvents, ValueEvents, BulkEvents, SizeEvents, FigureEvents, ListeningEvents {}
 
 export type CallName = keyof typeof callSchemas
 export type CallArgument<N extends CallName> = v.InferInput<(typeof callSchemas)[N]>

@@ -8,3 +8,10 @@ export const host = v.pipe(v.string(), v.minLength(1), v.maxLength(255), v.regex
 export const address = v.object({ host, port })
 export const slot = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(16383))
 export const key = v.pipe(v.string(), v.maxLength(65536))
+export const scanSpeed = v.picklist(['gentle', 'normal', 'fast'])
+export const keyFilter = v.object({
+  pattern: v.pipe(v.string(), v.maxLength(4096)),
+  type: v.optional(v.pipe(v.string(), v.regex(/^[!-~]{1,40}$/))),
+  expiry: v.optional(v.union([v.picklist(['never', 'some']), v.pipe(v.number(), v.integer(), v.minValue(1))])),
+  slots: v.optional(v.pipe(v.tuple([slot, slot]), v.check(([first, last]) => first <= last, 'the first slot comes after the last'), v.readonly())),
+})

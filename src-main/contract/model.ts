@@ -26,6 +26,8 @@ export type { Comparison, SchemeName, SchemeResult, Spread, Stretch, WeightedNod
 export type { FindingCode as ProxyFindingCode, ProxyFinding, ProxyMode, ProxyReport } from '../proxy/report/report-data.ts'
 export type { BarredFaults, Fault, FaultBar, FaultKind, FaultyLink, StandingFaults } from '../sandbox/faults/fault-data.ts'
 export type * from '../drills/drill-data.ts'
+export type * from '../explorer/reach/reach-data.ts'
+export type * from '../keys/walk/walk-data.ts'
 export type { ProxyState } from './proxy.ts'
 export type { AppInfo } from './app.ts'
 export type { ConnectionInfo } from './connections.ts'

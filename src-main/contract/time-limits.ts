@@ -1,12 +1,21 @@
+import { bulkTimeLimitsS } from './bulk.ts'
 import { connectionTimeLimitsS } from './connections.ts'
 import type { CallName } from './contract.ts'
+import { figureTimeLimitsS } from './figures.ts'
+import { keyTimeLimitsS } from './keys.ts'
 import { labTimeLimitsS } from './lab.ts'
+import { listeningTimeLimitsS } from './listening.ts'
 import { sandboxTimeLimitsS } from './sandboxes.ts'
+import { sizeTimeLimitsS } from './sizes.ts'
 import { tribTimeLimitsS } from './trib.ts'
+import { valueTimeLimitsS } from './values.ts'
 
 const DEFAULT_S = 30
 /** Apart from contract.ts, so that the page's bundle doesn't carry all schemas. */
-const LIMITS_S: Readonly<Partial<Record<CallName, number>>> = { ...connectionTimeLimitsS, ...labTimeLimitsS, ...sandboxTimeLimitsS, ...tribTimeLimitsS }
+const LIMITS_S: Readonly<Partial<Record<CallName, number>>> = {
+  ...connectionTimeLimitsS, ...labTimeLimitsS, ...sandboxTimeLimitsS, ...tribTimeLimitsS,
+  ...keyTimeLimitsS, ...valueTimeLimitsS, ...bulkTimeLimitsS, ...sizeTimeLimitsS, ...figureTimeLimitsS, ...listeningTimeLimitsS,
+}
 
 /** Seconds after which a page gives up waiting for an answer. */
 export function timeLimitS(name: CallName): number {

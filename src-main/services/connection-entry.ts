@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { Refusal } from '../contract/errors.ts'
 import type { ConnectionInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
 import { ClusterClient } from '../explorer/cluster-client.ts'
@@ -9,6 +10,7 @@ import type { ConnectionProfile, ConnectionSecrets } from '../explorer/connect/p
 import type { Credentials } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { OutdatedClient } from '../explorer/outdated-client.ts'
+import { Reach } from '../explorer/reach/reach.ts'
 import { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
 import { TopologyWatch } from '../explorer/topology-watch.ts'
 import { TraceLog } from '../explorer/trace-log.ts'
@@ -40,6 +42,7 @@ export class ConnectionEntry {
   readonly #endFeed: () => void
   readonly #closeListeners = new Set<() => void | Promise<void>>()
   #profile: ConnectionProfile
+  #reach: Reach | undefined
   #status: ConnectionInfo['status'] = 'connecting'
   #statusSinceMs = Date.now()
   #reason: string | undefined
@@ -104,6 +107,12 @@ export class ConnectionEntry {
   /** What trib needs to reach this cluster. Read-only mode applies to it too. */
   get access(): TribAccess & { readonly seed: NodeAddress } {
     return { seed: this.#home, credentials: this.credentials, path: this.#path }
+  }
+
+  /** The way to its nodes for keys and figures. @throws Refusal before the first picture */
+  get reach(): Reach {
+    if (this.watch.topology === undefined) throw new Refusal('REFUSED', 'the first picture is still being taken')
+    return (this.#reach ??= new Reach({ seed: this.#home, path: this.#path, credentials: this.credentials, watch: this.watch }))
   }
 
   /** Reads the topology for the first time. Rejects with a ConnectFailure that says why that failed. */
@@ -173,6 +182,7 @@ export class ConnectionEntry {
     const ends = [...this.#closeListeners].map((listener) => listener())
     this.#closeListeners.clear()
     await Promise.allSettled(ends)
+    this.#reach?.close()
     this.#path.close()
   }
 

@@ -8,6 +8,7 @@ import { SessionSecrets, type SecretStore } from '../explorer/connect/secret-sto
 import type { KeySet } from '../partition/key-set.ts'
 import { appDataFolder } from '../sandbox/app-data.ts'
 import { appCalls } from './app.ts'
+import { bulkCalls } from './bulk.ts'
 import type { CallTable } from './call-table.ts'
 import { changeCalls, Changes } from './changes.ts'
 import { clientRedirectCalls, ClientRedirects } from './client-redirects.ts'
@@ -17,18 +18,24 @@ import { deployCalls } from './deploy.ts'
 import { dispatch } from './dispatch.ts'
 import { drillCalls, Rehearsals } from './drills.ts'
 import { EventOutbox } from './event-outbox.ts'
+import { figureCalls } from './figures.ts'
 import { gossipCalls, GossipWatches } from './gossip.ts'
+import type { Grounds } from './grounds.ts'
+import { keyCalls } from './keys.ts'
 import { LabBenches, labCalls } from './lab.ts'
+import { listeningCalls } from './listening.ts'
 import { partitionCalls } from './partition.ts'
 import { profileCalls, Profiles } from './profiles.ts'
 import { Proxies, proxyCalls } from './proxy.ts'
 import { sandboxCalls, Sandboxes } from './sandbox.ts'
+import { sizeCalls } from './sizes.ts'
 import { slotCalls } from './slot.ts'
 import { slotLoadCalls } from './slots.ts'
 import { terminalCalls, Terminals, type TerminalMeans } from './terminal.ts'
 import { topologyCalls } from './topology.ts'
 import { traceCalls } from './trace.ts'
 import { tribCalls } from './trib.ts'
+import { valueCalls } from './values.ts'
 import { changesOfPage, workUnderWay, type WorkUnderWay } from './work-under-way.ts'
 
 export interface ServicesOptions {
@@ -66,6 +73,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   const gossip = new GossipWatches(connections, sandboxes)
   const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
+  const pageListeners = [terminals, clientRedirects, gossip, lab].map((part) => (sessionId: string): void => part.closeOf(sessionId))
   const table: CallTable = {
     ...appCalls({ version, shell }),
     ...sandboxCalls(sandboxes),
@@ -85,6 +93,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...deployCalls(connections),
     ...drillCalls(rehearsals),
     ...gossipCalls(gossip),
+    ...dataCalls({ connections, broadcast, log, onPageClosed: (listener) => pageListeners.push(listener) }),
   }
 
   const openSession = (sink: EventSink): Session => {
@@ -98,10 +107,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
       close() {
         outboxes.delete(sessionId)
         outbox.close()
-        terminals.closeOf(sessionId)
-        clientRedirects.closeOf(sessionId)
-        gossip.closeOf(sessionId)
-        lab.closeOf(sessionId)
+        for (const listener of pageListeners) listener(sessionId)
         keySets.delete(sessionId)
       },
     }
@@ -109,6 +115,10 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
 
   const parts = { connections, sandboxes, terminals, changes }
   return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts, rehearsals) }
+}
+
+function dataCalls(grounds: Grounds) {
+  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(grounds), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds) }
 }
 
 async function closeAll({ connections, sandboxes, terminals, changes }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {

@@ -18,6 +18,13 @@ import { proxyEn } from './proxy-en.ts'
 import { deployEn } from './deploy-en.ts'
 import { drillsEn } from './drills-en.ts'
 import { faultsEn } from './faults-en.ts'
+import { keysEn } from './keys-en.ts'
+import { valuesEn } from './values-en.ts'
+import { bulkEn } from './bulk-en.ts'
+import { sizesEn } from './sizes-en.ts'
+import { figuresEn } from './figures-en.ts'
+import { listeningEn } from './listening-en.ts'
+import { homeEn } from './home-en.ts'
 import { gossipEn } from './gossip-en.ts'
 import { withoutClusterEn } from './without-cluster-en.ts'
 
@@ -49,6 +56,13 @@ export const en = {
   ...drillsEn,
   ...faultsEn,
   ...gossipEn,
+  ...keysEn,
+  ...valuesEn,
+  ...bulkEn,
+  ...sizesEn,
+  ...figuresEn,
+  ...listeningEn,
+  ...homeEn,
   app: {
     offline: 'Connection to Slotscope lost. Trying again…',
     offlineHint: 'This page may be out of date. Is `slotscope web` still running?',
@@ -157,7 +171,7 @@ export const en = {
     NO_AUTH: 'Enter the user and password.',
     PORT_IN_USE: 'Choose another first port. Each node also uses its port + 10000.',
   },
-  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy', drills: 'Drills' },
+  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy', drills: 'Drills', keys: 'Keys', figures: 'Figures' },
   topology: {
     label: 'Cluster topology',
     graph: 'Graph',

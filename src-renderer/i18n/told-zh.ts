@@ -3,6 +3,12 @@ import { GOSSIP } from './told-gossip-zh.ts'
 import { JOBS } from './told-jobs-zh.ts'
 import { type Rule, translated } from './told-rules.ts'
 import { DRILLS } from './told-drills-zh.ts'
+import { KEYS } from './told-keys-zh.ts'
+import { VALUES } from './told-values-zh.ts'
+import { BULK } from './told-bulk-zh.ts'
+import { SIZES } from './told-sizes-zh.ts'
+import { FIGURES } from './told-figures-zh.ts'
+import { LISTENING } from './told-listening-zh.ts'
 import { WAYS } from './told-ways-zh.ts'
 import { troubleZh } from './trouble-zh.ts'
 
@@ -138,7 +144,7 @@ const ACTIONS: readonly Rule[] = [
   [/^This is no list of Slotscope connections\.$/, '这不是 Slotscope 的连接列表。'],
 ]
 
-const RULES: readonly Rule[] = [...GOSSIP, ...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS, ...DRILLS]
+const RULES: readonly Rule[] = [...GOSSIP, ...JOBS, ...NODES, ...SECURITY, ...SHORT, ...FINDINGS, ...ACTIONS, ...CHANGES, ...WAYS, ...DRILLS, ...KEYS, ...VALUES, ...BULK, ...SIZES, ...FIGURES, ...LISTENING]
 
 /** Translates a reason. Returns the text unchanged where there is no translation. */
 export function toldZh(text: string): string {

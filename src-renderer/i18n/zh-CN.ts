@@ -20,6 +20,13 @@ import { proxyZh } from './proxy-zh.ts'
 import { deployZh } from './deploy-zh.ts'
 import { drillsZh } from './drills-zh.ts'
 import { faultsZh } from './faults-zh.ts'
+import { keysZh } from './keys-zh.ts'
+import { valuesZh } from './values-zh.ts'
+import { bulkZh } from './bulk-zh.ts'
+import { sizesZh } from './sizes-zh.ts'
+import { figuresZh } from './figures-zh.ts'
+import { listeningZh } from './listening-zh.ts'
+import { homeZh } from './home-zh.ts'
 import { gossipZh } from './gossip-zh.ts'
 import { withoutClusterZh } from './without-cluster-zh.ts'
 
@@ -48,6 +55,13 @@ export const zhCN: Messages = {
   ...drillsZh,
   ...faultsZh,
   ...gossipZh,
+  ...keysZh,
+  ...valuesZh,
+  ...bulkZh,
+  ...sizesZh,
+  ...figuresZh,
+  ...listeningZh,
+  ...homeZh,
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',
     offlineHint: '当前页面的内容可能已过时。`slotscope web` 是否仍在运行？',
@@ -155,7 +169,7 @@ export const zhCN: Messages = {
     NO_AUTH: '请填写用户和密码。',
     PORT_IN_USE: '请换一个起始端口。每个节点还会占用“端口 + 10000”。',
   },
-  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署', drills: '演练' },
+  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署', drills: '演练', keys: '键', figures: '指标' },
   topology: {
     label: '集群拓扑',
     graph: '拓扑图',

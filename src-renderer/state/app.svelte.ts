@@ -6,6 +6,7 @@ import type { Bridge, LinkStatus } from '../bridge.ts'
 import { type NodeAction, replicasEach } from '../model/node-actions.ts'
 import { asPast } from '../model/past-picture.ts'
 import { AdviceBoard } from './advice-board.svelte.ts'
+import { Bulk } from './bulk.svelte.ts'
 import { Carrying } from './carrying.svelte.ts'
 import { tellEnded } from './change-ends.ts'
 import { Changes, type ChangeSettings, type WantedChange } from './changes.svelte.ts'
@@ -13,12 +14,15 @@ import { ClientRedirects } from './client-redirects.svelte.ts'
 import { Connections } from './connections.svelte.ts'
 import { Deploy } from './deploy.svelte.ts'
 import { Drills } from './drills.svelte.ts'
+import { Figures } from './figures.svelte.ts'
 import { Gossip } from './gossip.svelte.ts'
 import { HealthChecks } from './health-checks.svelte.ts'
+import { Keys } from './keys.svelte.ts'
 import { Lab } from './lab.svelte.ts'
 import { Language } from './language.svelte.ts'
 import { LastUse } from './last-use.svelte.ts'
 import { DOCK_TABS, Layout, VIEWS } from './layout.svelte.ts'
+import { Listening } from './listening.svelte.ts'
 import { KeyLookup } from './lookup.svelte.ts'
 import { PopUpMenu } from './menu.svelte.ts'
 import { NodeSearch } from './node-search.svelte.ts'
@@ -27,15 +31,18 @@ import { ProxyDesk } from './proxy.svelte.ts'
 import { Sandboxes } from './sandboxes.svelte.ts'
 import { Schemes } from './schemes.svelte.ts'
 import { Selection } from './selection.svelte.ts'
+import { Settings } from './settings.svelte.ts'
+import { Sizes } from './sizes.svelte.ts'
 import { SlotMap } from './slot-map.svelte.ts'
 import { TerminalInsights } from './terminal-insights.svelte.ts'
 import { Terminals, type NodeTarget } from './terminals.svelte.ts'
 import { Theme } from './theme.svelte.ts'
 import { TimeLine } from './time-line.svelte.ts'
 import { Topologies } from './topologies.svelte.ts'
-import { Traces } from './traces.svelte.ts'
 import { TraceView } from './trace-view.svelte.ts'
+import { Traces } from './traces.svelte.ts'
 import { Trials } from './trials.svelte.ts'
+import { Values } from './values.svelte.ts'
 import { keepVisit, recallVisit, Screens, type Visit, withNewIds } from './visit.ts'
 
 /** What the connect dialog can mend when a saved connection does not open: a password may be gone with the keychain. */
@@ -77,6 +84,13 @@ export class App {
   readonly deploy: Deploy
   readonly drills: Drills
   readonly gossip: Gossip
+  readonly keys: Keys
+  readonly values: Values
+  readonly bulk: Bulk
+  readonly sizes: Sizes
+  readonly figures: Figures
+  readonly listening: Listening
+  readonly settings = new Settings()
   readonly trials = new Trials()
   info = $state.raw<AppInfo | undefined>(undefined)
   link = $state<LinkStatus>('connecting')
@@ -113,6 +127,12 @@ export class App {
     this.deploy = new Deploy(bridge)
     this.drills = new Drills(bridge, this.notices)
     this.gossip = new Gossip(bridge)
+    this.keys = new Keys(this)
+    this.values = new Values(this)
+    this.bulk = new Bulk(this)
+    this.sizes = new Sizes(this)
+    this.figures = new Figures(this)
+    this.listening = new Listening(this)
     bridge.onLink((status) => {
       this.link = status
       if (status === 'open') void this.#load()

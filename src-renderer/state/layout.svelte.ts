@@ -3,7 +3,7 @@ import type { AskedFault } from '../model/action.ts'
 import type { Question } from './palette-command.ts'
 import { recall, recallNumber, remember } from './remembered.ts'
 
-export const VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills'] as const
+export const VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills', 'keys', 'figures'] as const
 export type View = (typeof VIEWS)[number]
 export const DOCK_TABS = ['terminal', 'trace', 'changes'] as const
 export type DockTab = (typeof DOCK_TABS)[number]

@@ -9,6 +9,8 @@
   import DeployView from './deploy/DeployView.svelte'
   import DrillsView from './drills/DrillsView.svelte'
   import DrillStrip from './drills/DrillStrip.svelte'
+  import FiguresView from './figures/FiguresView.svelte'
+  import KeysView from './keys/KeysView.svelte'
   import LabView from './lab/LabView.svelte'
   import { PALETTE_KEYS } from './palette/shortcuts.ts'
   import ProxyView from './proxy/ProxyView.svelte'
@@ -27,6 +29,8 @@
     { id: 'proxy', label: app.messages.tabs.proxy, icon: 'exchange' },
     { id: 'deploy', label: app.messages.tabs.deploy, icon: 'box' },
     { id: 'drills', label: app.messages.tabs.drills, icon: 'alert' },
+    { id: 'keys', label: app.messages.tabs.keys, icon: 'list' },
+    { id: 'figures', label: app.messages.tabs.figures, icon: 'chart' },
   ])
   // A set of nodes has its menu, and the graph must not move while the user adds to it.
   const isDetailed = $derived(app.selection.current.kind !== 'none' && app.selection.current.kind !== 'ports')
@@ -87,6 +91,10 @@
       <StartView />
     {:else if layout.view === 'proxy' && app.connections.selected !== undefined}
       <ProxyView connection={app.connections.selected} />
+    {:else if layout.view === 'keys' && app.connections.selected !== undefined}
+      <KeysView connection={app.connections.selected} />
+    {:else if layout.view === 'figures' && app.connections.selected !== undefined}
+      <FiguresView connection={app.connections.selected} />
     {:else if layout.view === 'slots'}
       <SlotsView />
     {:else}

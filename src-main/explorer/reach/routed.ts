@@ -1,0 +1,96 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import type { RespValue } from '../../engine/resp/reply-value.ts'
+import { bytesFromText } from '../../engine/text.ts'
+import { formatAddress } from '../address.ts'
+import { failureOfError } from '../connect-failure.ts'
+import type { NodeAddress } from '../hop-trace.ts'
+import type { NodeConnection } from '../node-connection.ts'
+import { parseRedirect } from '../redirect.ts'
+import type { Reach } from './reach.ts'
+import type { ScanSpeed } from './reach-data.ts'
+
+export interface KeyCommand {
+  readonly key: Bytes
+  readonly args: readonly Bytes[]
+}
+
+export interface Routed {
+  /** An error if there was no reply. */
+  readonly reply: RespValue
+  /** `unsent`: the command has not run. `lost`: it was sent but not answered, so it may have run. */
+  readonly fate: 'answered' | 'unsent' | 'lost'
+  /** The node that was asked last; undefined if nobody serves the key's slot. */
+  readonly at: NodeAddress | undefined
+  /** Whether that node needed ASKING. */
+  readonly isAsked: boolean
+}
+
+export interface RouteOptions {
+  /** The node to ask first, instead of each key's owner. */
+  readonly first?: NodeAddress | undefined
+  /** With a speed, the commands count as a scan and wait for their turn. */
+  readonly speed?: ScanSpeed | undefined
+}
+
+interface Leg {
+  readonly index: number
+  readonly to: NodeAddress
+  readonly isAsked: boolean
+}
+
+const MOST_HOPS = 5
+
+/**
+ * Sends commands about single keys, one pipeline a node, and follows MOVED and ASK. No command is sent again after it may have run.
+ * Never rejects. @returns the outcomes in the order of the commands
+ */
+export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], { first, speed }: RouteOptions = {}): Promise<Routed[]> {
+  const outcomes: Routed[] = commands.map(() => ({ reply: { type: 'error', message: 'CLUSTERDOWN Hash slot not served' }, fate: 'unsent', at: undefined, isAsked: false }))
+  let legs = commands.flatMap(({ key }, index): Leg[] => {
+    const to = first ?? reach.ownerOf(key)
+    return to === undefined ? [] : [{ index, to, isAsked: false }]
+  })
+  for (let hop = 0; hop < MOST_HOPS && legs.length > 0; hop++) {
+    if (hop === 1) reach.lookAgain()
+    await Promise.all(byNode(legs).map(async (together) => {
+      const answers = await sendTogether(reach, together, commands, speed)
+      together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
+    }))
+    legs = legs.flatMap(({ index, to }): Leg[] => {
+      const { reply } = outcomes[index]!
+      const redirect = reply.type === 'error' ? parseRedirect(reply.message, to.host) : undefined
+      return redirect === undefined ? [] : [{ index, to: redirect.to, isAsked: redirect.kind === 'ask' }]
+    })
+  }
+  return outcomes
+}
+
+function byNode(legs: readonly Leg[]): Leg[][] {
+  const groups = new Map<string, Leg[]>()
+  for (const leg of legs) {
+    const name = formatAddress(leg.to)
+    if (!groups.has(name)) groups.set(name, [])
+    groups.get(name)!.push(leg)
+  }
+  return [...groups.values()]
+}
+
+async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readonly KeyCommand[], speed: ScanSpeed | undefined): Promise<Routed[]> {
+  const at = legs[0]!.to
+  const lines = legs.flatMap(({ index, isAsked }) => (isAsked ? [['ASKING'], commands[index]!.args] : [commands[index]!.args]))
+  let isSent = false
+  const send = (connection: NodeConnection): Promise<RespValue[]> => {
+    isSent = connection.isOpen
+    return connection.pipeline(lines)
+  }
+  try {
+    const connection = await reach.sharedTo(at)
+    const replies = await (speed === undefined ? send(connection) : reach.paceOf(at).take(speed, lines.length, () => send(connection)))
+    let next = -1
+    return legs.map(({ isAsked }) => ({ reply: replies[(next += isAsked ? 2 : 1)]!, fate: 'answered', at, isAsked }))
+  } catch (error) {
+    reach.lookAgain()
+    const reply: RespValue = { type: 'error', message: bytesFromText(failureOfError(error, at).message) }
+    return legs.map(({ isAsked }) => ({ reply, fate: isSent ? 'lost' : 'unsent', at, isAsked }))
+  }
+}

@@ -1,0 +1,170 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Bytes } from '../../engine/bytes.ts'
+import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { BUSY_SHARES } from '../../explorer/reach/pace.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import type { Topology } from '../../explorer/topology.ts'
+import { NodeScan, ScanRefusal } from './node-scan.ts'
+import type { KeyFilter, ShardProgress, WalkProgress } from './walk-data.ts'
+
+export interface KeyWalkOptions {
+  readonly filter: KeyFilter
+  readonly speed: ScanSpeed
+  /** How long to wait for a primary that has failed, or for its replica. */
+  readonly patienceMs?: number | undefined
+  /** Gets up to about 1,000 keys at a time. The node's scan waits until it is done. A key may come twice, as with any SCAN. */
+  onKeys(keys: readonly Bytes[], node: NodeLabel): void | Promise<void>
+}
+
+interface Lane {
+  node: NodeLabel
+  scan: NodeScan | undefined
+  state: ShardProgress['state']
+  foundCount: number
+  restartCount: number
+  failure: string | undefined
+}
+
+/** Longer than a failover takes with the usual node timeout of 15 s. */
+const USUAL_PATIENCE_MS = 25_000
+const RETRY_MS = 300
+const PASSING_REASONS: ReadonlySet<ConnectFailure['reason']> = new Set(['unreachable', 'timeout', 'lost'])
+
+/** Scans all primaries side by side, each with a cursor of its own, and follows a shard through a failover. */
+export class KeyWalk {
+  speed: ScanSpeed
+  readonly #reach: Reach
+  readonly #options: KeyWalkOptions
+  readonly #lanes: readonly Lane[]
+  readonly #slotsAtStart: string
+  readonly #unservedSlotCount: number
+  #lastSeen: Topology | undefined
+  #haveSlotsMoved = false
+  #isStopped = false
+
+  constructor(reach: Reach, options: KeyWalkOptions) {
+    const { topology } = reach
+    this.speed = options.speed
+    this.#reach = reach
+    this.#options = options
+    this.#slotsAtStart = slotsText(topology)
+    this.#unservedSlotCount = unservedSlotCount(topology, options.filter)
+    this.#lanes = reach.primaries.filter((node) => mayHold(topology, node, options.filter)).map((node) => ({ node, scan: undefined, state: 'scanning', foundCount: 0, restartCount: 0, failure: undefined }))
+  }
+
+  get progress(): WalkProgress {
+    const shards = this.#lanes.map(({ scan, ...lane }): ShardProgress => ({ ...lane, doneShare: scan?.doneShare ?? 0, keyCount: scan?.keyCount, load: this.#reach.paceOf(lane.node).load }))
+    const isComplete = shards.length > 0 && shards.every(({ state }) => state === 'done') && !this.#haveSlotsMoved && this.#unservedSlotCount === 0
+    return { shards, isComplete, haveSlotsMoved: this.#haveSlotsMoved, unservedSlotCount: this.#unservedSlotCount, mostBusyShare: BUSY_SHARES[this.speed] }
+  }
+
+  /** Ends when every shard is done, has failed or was stopped; `progress` says which. Rejects only if `onKeys` does, after the other shards have stopped. */
+  async run(): Promise<void> {
+    const ends = await Promise.allSettled(this.#lanes.map((lane) => this.#walk(lane)))
+    await this.#lookAtSlotsOnceMore()
+    const failed = ends.find((end) => end.status === 'rejected')
+    if (failed !== undefined) throw failed.reason
+  }
+
+  /** No further keys are handed over. */
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  async #walk(lane: Lane): Promise<void> {
+    try {
+      while (lane.state === 'scanning') await this.#step(lane)
+    } catch (error) {
+      lane.state = 'stopped'
+      this.stop()
+      throw error
+    }
+  }
+
+  async #step(lane: Lane): Promise<void> {
+    const keys = await this.#nextKeys(lane)
+    this.#noteMoves()
+    if (lane.state === 'failed') return
+    if (keys === undefined || this.#isOver) return void (lane.state = 'stopped')
+    lane.state = 'scanning'
+    lane.foundCount += keys.length
+    if (keys.length > 0) await this.#options.onKeys(keys, lane.node)
+    if (lane.scan!.isDone) lane.state = 'done'
+  }
+
+  /** @returns undefined if the walk was stopped or the shard has failed */
+  async #nextKeys(lane: Lane): Promise<Bytes[] | undefined> {
+    let giveUpAtMs: number | undefined
+    while (!this.#isOver) {
+      const primary = this.#reach.primaries.find(({ shard }) => shard === lane.node.shard) ?? lane.node
+      if (lane.scan === undefined || lane.state === 'waiting' || primary.nodeId !== lane.node.nodeId) this.#beginAt(lane, primary)
+      try {
+        return await lane.scan!.next()
+      } catch (error) {
+        if (!(error instanceof ConnectFailure || error instanceof ScanRefusal)) throw error
+        giveUpAtMs ??= performance.now() + this.#patienceMs(lane.node)
+        lane.failure = error.message
+        lane.state = mayPass(error) && performance.now() < giveUpAtMs ? 'waiting' : 'failed'
+        if (lane.state === 'failed') return undefined
+        this.#reach.lookAgain()
+        await sleep(RETRY_MS)
+      }
+    }
+    return undefined
+  }
+
+  #beginAt(lane: Lane, node: NodeLabel): void {
+    if (lane.foundCount > 0 || (lane.scan?.doneShare ?? 0) > 0) lane.restartCount++
+    lane.node = node
+    lane.foundCount = 0
+    lane.scan = new NodeScan(this.#reach, node, this.#options.filter, () => this.speed)
+  }
+
+  /** Nobody takes over from a primary without replicas, so only a broken connection is worth another try. */
+  #patienceMs({ shard }: NodeLabel): number {
+    const hasReplica = this.#reach.nodes.some((node) => node.shard === shard && node.role === 'replica')
+    return this.#options.patienceMs ?? (hasReplica ? USUAL_PATIENCE_MS : 10 * RETRY_MS)
+  }
+
+  get #isOver(): boolean {
+    return this.#isStopped || this.#reach.isClosed
+  }
+
+  /** A short scan ends before the next picture is due, and would not learn of a move. */
+  async #lookAtSlotsOnceMore(): Promise<void> {
+    if (this.#isOver) return
+    await this.#reach.lookNow()
+    this.#noteMoves()
+  }
+
+  #noteMoves(): void {
+    const { topology } = this.#reach
+    if (topology === this.#lastSeen || topology.kind !== 'cluster') return
+    this.#lastSeen = topology
+    this.#haveSlotsMoved ||= slotsText(topology) !== this.#slotsAtStart || topology.nodes.some(({ migrating, importing }) => migrating.length + importing.length > 0)
+  }
+}
+
+function mayPass(failure: ConnectFailure | ScanRefusal): boolean {
+  return failure instanceof ScanRefusal ? failure.mayPass : PASSING_REASONS.has(failure.reason)
+}
+
+/** By letter, which a shard keeps in a failover. */
+function slotsText({ shards }: Topology): string {
+  return shards.filter(({ slotCount }) => slotCount > 0).map(({ letter, slotRanges }) => `${letter} ${slotRanges.join(' ')}`).sort().join()
+}
+
+function mayHold({ kind, shards, nodes }: Topology, { nodeId }: NodeLabel, { slots }: KeyFilter): boolean {
+  if (slots === undefined || kind !== 'cluster') return true
+  const owned = shards.find(({ primaryId }) => primaryId === nodeId)?.slotRanges ?? []
+  const imported = nodes.find((node) => node.nodeId === nodeId)?.importing.map(({ slot }) => [slot, slot] as const) ?? []
+  return [...owned, ...imported].some(([first, last]) => first <= slots[1] && slots[0] <= last)
+}
+
+function unservedSlotCount({ kind, shards }: Topology, { slots: [from, to] = [0, SLOT_COUNT - 1] }: KeyFilter): number {
+  if (kind !== 'cluster') return 0
+  const served = shards.flatMap(({ slotRanges }) => slotRanges).reduce((sum, [first, last]) => sum + Math.max(0, Math.min(last, to) - Math.max(first, from) + 1), 0)
+  return Math.max(0, to - from + 1 - served)
+}

@@ -1,0 +1,128 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { displayText } from '../../explorer/display-text.ts'
+import { bytesFromExact } from '../../explorer/exact-text.ts'
+import type { NodeConnection } from '../../explorer/node-connection.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { sendRouted } from '../../explorer/reach/routed.ts'
+import type { KeyFilter } from './walk-data.ts'
+
+/** About a millisecond of a server's time. */
+const KEYS_A_STEP = 1000
+/** GETKEYSINSLOT has no cursor, so a fuller slot is scanned for. */
+const MOST_KEYS_OF_SLOT = 5000
+const MOST_FAILURE_CHARS = 300
+/** These pass by themselves, or with a failover. */
+const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
+
+/** A node has answered with an error. */
+export class ScanRefusal extends Error {
+  override readonly name = 'ScanRefusal'
+  readonly mayPass: boolean
+
+  constructor(message: Bytes, mayPass = PASSING.test(message)) {
+    super(displayText(message, MOST_FAILURE_CHARS).text)
+    this.mayPass = mayPass
+  }
+}
+
+/** One pass of one cursor over one node. It keeps to one connection, for a server that has restarted would take the old cursor and skip keys. */
+export class NodeScan {
+  keyCount: number | undefined
+  isDone = false
+  readonly #reach: Reach
+  readonly #node: NodeLabel
+  readonly #filter: KeyFilter
+  readonly #speed: () => ScanSpeed
+  #connection: NodeConnection | undefined
+  #cursor: Bytes = '0'
+  #stepCount = 0
+  /** SCAN knows TYPE from Redis 6 on. */
+  #canScanForType = true
+
+  constructor(reach: Reach, node: NodeLabel, filter: KeyFilter, speed: () => ScanSpeed) {
+    this.#reach = reach
+    this.#node = node
+    this.#filter = filter
+    this.#speed = speed
+  }
+
+  get doneShare(): number {
+    return this.isDone ? 1 : Math.min(0.99, (this.#stepCount * KEYS_A_STEP) / Math.max(1, this.keyCount ?? Infinity))
+  }
+
+  /** The matching keys of the next step; often none. @throws ConnectFailure, ScanRefusal */
+  async next(): Promise<Bytes[]> {
+    if (this.#connection === undefined) {
+      await this.#begin()
+      const ofSlot = await this.#keysOfOneSlot()
+      if (ofSlot !== undefined) return this.#finish(await this.#matching(ofSlot, false), '0')
+    }
+    const { pattern, type } = this.#filter
+    const withType = type !== undefined && this.#canScanForType
+    const reply = await this.#send(['SCAN', this.#cursor, ...(pattern === '' ? [] : ['MATCH', bytesFromExact(pattern)]), 'COUNT', String(KEYS_A_STEP), ...(withType ? ['TYPE', type] : [])])
+    if (withType && reply.type === 'error' && /^ERR (syntax|unknown type)/.test(reply.message)) {
+      this.#canScanForType = false
+      return []
+    }
+    if (reply.type === 'error') throw new ScanRefusal(reply.message)
+    const [first, second] = replyItems(reply) ?? []
+    const [cursor, keys] = [replyBytes(first), namesIn(second)]
+    if (cursor === undefined || keys === undefined) throw new ScanRefusal('the reply to SCAN is not a cursor with keys')
+    return this.#finish(await this.#matching(keys, withType), cursor)
+  }
+
+  #finish(keys: Bytes[], cursor: Bytes): Bytes[] {
+    this.#cursor = cursor
+    this.#stepCount++
+    this.isDone = cursor === '0'
+    return keys
+  }
+
+  async #begin(): Promise<void> {
+    const connection = (this.#connection = await this.#reach.sharedTo(this.#node))
+    const size = await connection.send(['DBSIZE'])
+    if (size.type === 'integer') this.keyCount = Number(size.value)
+    await this.#reach.paceOf(this.#node).timeRoundTrip(() => connection.send(['PING']))
+  }
+
+  async #keysOfOneSlot(): Promise<Bytes[] | undefined> {
+    const { slots, pattern } = this.#filter
+    if (slots === undefined || slots[0] !== slots[1] || pattern !== '' || this.#reach.topology.kind !== 'cluster') return undefined
+    const keys = namesIn(await this.#send(['CLUSTER', 'GETKEYSINSLOT', String(slots[0]), String(MOST_KEYS_OF_SLOT + 1)]))
+    return keys !== undefined && keys.length <= MOST_KEYS_OF_SLOT ? keys : undefined
+  }
+
+  #send(args: readonly Bytes[]): Promise<RespValue> {
+    return this.#reach.paceOf(this.#node).take(this.#speed(), 1, () => this.#connection!.send(args))
+  }
+
+  /** Applies the parts of the filter that the server has not applied. */
+  async #matching(found: Bytes[], hasType: boolean): Promise<Bytes[]> {
+    const { slots, type, expiry } = this.#filter
+    let keys = slots === undefined ? found : found.filter((key) => slots[0] <= keySlot(key) && keySlot(key) <= slots[1])
+    if (type !== undefined && !hasType) keys = await this.#keep(keys, 'TYPE', (answer) => answer === type)
+    if (expiry !== undefined) keys = await this.#keep(keys, 'PTTL', (answer) => meetsExpiry(Number(answer), expiry))
+    return keys
+  }
+
+  async #keep(keys: Bytes[], command: Bytes, isKept: (answer: Bytes | undefined) => boolean): Promise<Bytes[]> {
+    const outcomes = await sendRouted(this.#reach, keys.map((key) => ({ key, args: [command, key] })), { first: this.#node, speed: this.#speed() })
+    return keys.filter((_, index) => {
+      const { reply, fate } = outcomes[index]!
+      if (reply.type === 'error') throw new ScanRefusal(reply.message, fate === 'answered' ? undefined : true)
+      return isKept(replyBytes(reply))
+    })
+  }
+}
+
+function meetsExpiry(ttlMs: number, expiry: NonNullable<KeyFilter['expiry']>): boolean {
+  if (expiry === 'never') return ttlMs === -1
+  return ttlMs >= 0 && (expiry === 'some' || ttlMs <= expiry * 1000)
+}
+
+function namesIn(reply: RespValue | undefined): Bytes[] | undefined {
+  return replyItems(reply)?.map((key) => replyBytes(key) ?? '')
+}

@@ -1,0 +1,5 @@
+import type { bulkEn } from './bulk-en.ts'
+
+export const bulkZh: typeof bulkEn = {
+  bulk: {},
+}

@@ -1,0 +1,5 @@
+import type { figuresEn } from './figures-en.ts'
+
+export const figuresZh: typeof figuresEn = {
+  figures: {},
+}

@@ -1,0 +1,3 @@
+export const keysEn = {
+  keys: { pages: { browse: 'Browse', sizes: 'Big and hot keys', bulk: 'Bulk work' } },
+}

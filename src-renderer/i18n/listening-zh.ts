@@ -1,0 +1,5 @@
+import type { listeningEn } from './listening-en.ts'
+
+export const listeningZh: typeof listeningEn = {
+  listening: {},
+}

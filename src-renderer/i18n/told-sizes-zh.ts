@@ -1,0 +1,3 @@
+import type { Rule } from './told-rules.ts'
+
+export const SIZES: readonly Rule[] = []

@@ -1,0 +1,5 @@
+import type { valuesEn } from './values-en.ts'
+
+export const valuesZh: typeof valuesEn = {
+  values: {},
+}

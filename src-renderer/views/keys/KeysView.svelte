@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import PageSwitch from '../../components/PageSwitch.svelte'
+  import { getApp } from '../../state/app.svelte.ts'
+  import BulkDialogs from '../bulk/BulkDialogs.svelte'
+  import BulkPage from '../bulk/BulkPage.svelte'
+  import SizesPage from '../sizes/SizesPage.svelte'
+
+  const { connection }: { connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const keys = app.keys
+
+  // A list with a value beside it needs the whole window.
+  $effect(() => {
+    app.layout.isSpread = true
+    return () => (app.layout.isSpread = false)
+  })
+</script>
+
+<PageSwitch label={app.messages.tabs.keys} pages={['browse', 'sizes', 'bulk']} names={app.messages.keys.pages} selected={keys.page} testId="keys-page" onselect={(page) => (keys.page = page)}>
+  {#key connection.connectionId}
+    {#if keys.page === 'sizes'}
+      <SizesPage {connection} />
+    {:else if keys.page === 'bulk'}
+      <BulkPage {connection} />
+    {/if}
+  {/key}
+</PageSwitch>
+<BulkDialogs {connection} />
