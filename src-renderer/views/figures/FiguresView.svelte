@@ -1,7 +1,31 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import PageSwitch from '../../components/PageSwitch.svelte'
+  import { getApp } from '../../state/app.svelte.ts'
+  import { FIGURE_PAGES } from '../../state/figures.svelte.ts'
+  import MonitorPage from '../listening/MonitorPage.svelte'
+  import PubSubPage from '../listening/PubSubPage.svelte'
+  import MemoryPage from '../sizes/MemoryPage.svelte'
 
   const { connection }: { connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const figures = app.figures
+
+  // Eight charts and wide tables need the whole window.
+  $effect(() => {
+    app.layout.isSpread = true
+    return () => (app.layout.isSpread = false)
+  })
 </script>
 
-<p>{connection.name}</p>
+<PageSwitch label={app.messages.tabs.figures} pages={FIGURE_PAGES} names={app.messages.figures.pages} selected={figures.page} testId="figures-page" onselect={(page) => (figures.page = page)}>
+  {#key connection.connectionId}
+    {#if figures.page === 'memory'}
+      <MemoryPage {connection} />
+    {:else if figures.page === 'pubsub'}
+      <PubSubPage {connection} />
+    {:else if figures.page === 'monitor'}
+      <MonitorPage {connection} />
+    {/if}
+  {/key}
+</PageSwitch>
