@@ -12,7 +12,6 @@
   import FiguresView from './figures/FiguresView.svelte'
   import KeysView from './keys/KeysView.svelte'
   import LabView from './lab/LabView.svelte'
-  import { PALETTE_KEYS } from './palette/shortcuts.ts'
   import ProxyView from './proxy/ProxyView.svelte'
   import SlotsView from './slots/SlotsView.svelte'
   import ConnectionMarks from './rail/ConnectionMarks.svelte'
@@ -41,7 +40,6 @@
     const { environment = 'none', via } = app.connections.selected ?? {}
     return environment !== 'none' || via?.tls === true || via?.tunnel !== undefined || Boolean(via?.mappedCount)
   })
-  const themeIcon = $derived(({ system: 'display', light: 'sun', dark: 'moon' } as const)[app.theme.choice])
 
   function toggleInspector() {
     if (!layout.narrow) return layout.showInspector(!layout.inspectorShown)
@@ -49,33 +47,21 @@
     if (layout.inspectorAsked) layout.view = 'topology'
     else app.selection.clear()
   }
-  const themeLabel = $derived(text.theme(text.themes[app.theme.choice]))
 </script>
 
 <header class:marked={isMarked}>
   <TabList label={app.messages.tabs.label} {tabs} selected={layout.view} panel="view-panel" onselect={(view) => (layout.view = view)} />
   <ConnectionMarks />
-  <div class="tools">
-    <button type="button" class="palette" aria-label={text.palette} onclick={() => (layout.dialog = 'palette')}>
-      <Icon name="search" size={14} /><span>{text.palette}</span><kbd>{PALETTE_KEYS}</kbd>
-    </button>
-    <button type="button" class="icon-button" data-testid="theme-toggle" onclick={() => app.theme.next()} aria-label={themeLabel} title={themeLabel}>
-      <Icon name={themeIcon} />
-    </button>
-    <button type="button" class="icon-button" data-testid="language-toggle" onclick={() => app.language.toggle()} aria-label={text.language} title={text.language}>
-      {text.languageShort}
-    </button>
-    {#if app.inUse}
+  {#if app.inUse}
+    <div class="tools">
       <button type="button" class="icon-button" aria-pressed={layout.dockShown} onclick={() => (layout.dockShown = !layout.dockShown)} aria-label={text.dock} title={text.dock}>
         <Icon name="dock" />
       </button>
-    {/if}
-    {#if app.inUse}
       <button type="button" class="icon-button" data-testid="inspector-toggle" aria-pressed={inspectorShown} onclick={toggleInspector} aria-label={text.inspector} title={text.inspector}>
         <Icon name="sidebar" />
       </button>
-    {/if}
-  </div>
+    </div>
+  {/if}
 </header>
 <ChangeStrip />
 {#if layout.view !== 'drills'}<DrillStrip />{/if}
@@ -125,65 +111,60 @@
     gap: 2px;
   }
 
-  .palette {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    height: 28px;
-    margin-right: var(--space-2);
-    padding: 0 6px 0 9px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--surface-sunken);
-    color: var(--ink-faint);
-    font-size: var(--text-small);
-    cursor: pointer;
+  /* As it gets narrower the tabs lose room, then their icons, and at last all but the chosen one are icons alone. The marks and the tools stay in sight. */
+  header :global([role='tablist']) {
+    min-width: 0;
+    margin-bottom: -1px;
+    padding-bottom: 1px;
+    overflow-x: auto;
+    scrollbar-width: none;
   }
 
-  .palette:hover {
-    border-color: var(--line-strong);
-    color: var(--ink);
+  header :global([role='tab']) {
+    justify-content: center;
+    min-width: 26px;
+    padding: 0 var(--tab-padding, var(--space-3));
+    flex: none;
   }
 
-  /* Where it is narrow the label and the tabs' icons are hidden, so that all buttons still fit. */
-  @container top (width < 1060px) {
-    .palette span,
+  header :global([role='tab']::after) {
+    inset-inline: var(--tab-padding, var(--space-3));
+  }
+
+  @container top (width < 1160px) {
     header.marked :global([role='tab'] svg) {
       display: none;
     }
   }
 
-  @container top (width < 960px) {
+  @container top (width < 980px) {
     header :global([role='tab']) {
-      padding: 0 10px;
-    }
-
-    .marked .palette kbd {
-      display: none;
+      --tab-padding: 8px;
     }
   }
 
   @container top (width < 860px) {
-    header :global([role='tab']) {
-      padding: 0 7px;
-    }
-
-    header :global([role='tab']::after) {
-      inset-inline: 7px;
-    }
-
     header :global([role='tab'] svg) {
       display: none;
     }
   }
 
-  @media (width < 860px) {
-    .palette kbd {
-      display: none;
+  @container top (width < 760px) {
+    header :global([role='tab']) {
+      --tab-padding: 5px;
+    }
+  }
+
+  @container top (width < 630px) {
+    header :global([role='tablist'] [role='tab'][aria-selected='false'] svg) {
+      display: block;
     }
 
-    .palette {
-      margin: 0;
+    header :global([role='tab'][aria-selected='false'] span) {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
     }
   }
 

@@ -20,14 +20,19 @@
   <div class="marks" role="group" aria-label={text.label} style:--mark={color}>
     {#if connection.environment !== 'none'}<span class="environment" data-testid="environment-badge"><i></i>{app.messages.rail.environments[connection.environment]}</span>{/if}
     {#if connection.via.tls}<span class="via">{text.tls}</span>{/if}
-    {#if connection.via.tunnel !== undefined}<span class="via rare truncate" title={text.via(connection.via.tunnel)}>{text.via(connection.via.tunnel)}</span>{/if}
-    {#if connection.via.mappedCount > 0}<span class="via rare truncate">{text.mapped(connection.via.mappedCount)}</span>{/if}
+    {#if connection.via.tunnel !== undefined}
+      <span class="via" title={text.via(connection.via.tunnel)}><span class="long truncate">{text.via(connection.via.tunnel)}</span><span class="short">SSH</span></span>
+    {/if}
+    {#if connection.via.mappedCount > 0}
+      <span class="via" title={text.mapped(connection.via.mappedCount)}><span class="long truncate">{text.mapped(connection.via.mappedCount)}</span><span class="short"><Icon name="exchange" size={12} />{connection.via.mappedCount}</span></span>
+    {/if}
     <button
       type="button"
       class="icon-button"
       class:bound={connection.readOnly}
       data-testid="read-only-switch"
       aria-pressed={connection.readOnly}
+      aria-label={connection.readOnly ? text.readOnly : text.writable}
       title={connection.readOnly ? text.turnOff : text.turnOn}
       onclick={() => (connection.readOnly ? (asking = true) : void bind(connection.connectionId, true))}
     >
@@ -57,13 +62,11 @@
 
   .marks {
     display: flex;
-    flex: 1;
+    flex: 1 0 auto;
     align-items: center;
     justify-content: flex-end;
     gap: var(--space-2);
-    min-width: 0;
-    padding: 0 var(--space-2);
-    overflow: hidden;
+    padding: 0 var(--space-1) 0 var(--space-2);
     font-size: var(--text-small);
     white-space: nowrap;
   }
@@ -93,16 +96,37 @@
     font-weight: 600;
   }
 
-  /* Hides the less important marks in a narrow window. The environment and read-only mode stay visible, if necessary without text. */
-  @media (width < 860px) {
-    .via,
-    .icon-button:not(.bound) .word {
+  .long {
+    display: block;
+    max-width: 150px;
+  }
+
+  .short {
+    display: none;
+    align-items: center;
+    gap: 2px;
+  }
+
+  /* The less important marks get shorter and then go. The environment and read-only mode stay in sight. */
+  @container top (width < 1060px) {
+    .long {
+      display: none;
+    }
+
+    .short {
+      display: flex;
+    }
+  }
+
+  @container top (width < 860px) {
+    .via ~ .icon-button:not(.bound) .word {
       display: none;
     }
   }
 
-  @media (width < 1180px) {
-    .rare {
+  @container top (width < 760px) {
+    .via,
+    .word {
       display: none;
     }
   }

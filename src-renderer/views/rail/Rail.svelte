@@ -2,6 +2,8 @@
   import Icon from '../../components/Icon.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import ConnectionItem from './ConnectionItem.svelte'
+  import RailPlaces from './RailPlaces.svelte'
+  import RailTools from './RailTools.svelte'
   import SavedItem from './SavedItem.svelte'
   import SandboxItem from './SandboxItem.svelte'
 
@@ -20,6 +22,7 @@
     <h1>Slotscope</h1>
   </div>
 
+  <RailPlaces />
   <div class="scroll">
     <section>
       <h2 class="eyebrow">{text.sandboxes}</h2>
@@ -65,6 +68,7 @@
       </button>
     </div>
     <button type="button" class="button" data-testid="connect" onclick={() => app.layout.openConnect()}><Icon name="plug" size={14} />{text.connect}</button>
+    <RailTools />
   </div>
 </nav>
 
@@ -117,7 +121,7 @@
   .scroll {
     flex: 1;
     min-height: 0;
-    padding: var(--space-3) var(--space-2);
+    padding: var(--space-2) var(--space-2) var(--space-3);
     overflow: auto;
   }
 
@@ -143,7 +147,7 @@
   .actions {
     display: grid;
     gap: var(--space-2);
-    padding: var(--space-3);
+    padding: var(--space-3) var(--space-3) var(--space-2);
     border-top: 1px solid var(--line);
   }
 
