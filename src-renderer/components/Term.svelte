@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { TermId } from '../model/terms.ts'
   import { getApp } from '../state/app.svelte.ts'
+  import TermSource from './TermSource.svelte'
 
   /** A word that explains itself when it is pressed. The explanation takes the focus, so that screen readers read it; Escape gives it back. */
   const { term, text }: { term: TermId; text: string } = $props()
@@ -23,7 +24,7 @@
   })
 
   function closeIfLeft({ relatedTarget }: FocusEvent) {
-    if (relatedTarget !== null && relatedTarget !== button) note.hidePopover()
+    if (relatedTarget instanceof Node && relatedTarget !== button && !note.contains(relatedTarget)) note.hidePopover()
   }
 </script>
 
@@ -39,7 +40,7 @@
   ontoggle={({ newState }) => (isOpen = newState === 'open')}
   onfocusout={closeIfLeft}
 >
-  {#if isOpen}<strong>{words.name}</strong><span id="{id}-meaning">{#each words.meaning as paragraph (paragraph)}<span class="paragraph">{paragraph}</span>{/each}</span>{/if}
+  {#if isOpen}<strong>{words.name}</strong><span id="{id}-meaning">{#each words.meaning as paragraph (paragraph)}<span class="paragraph">{paragraph}</span>{/each}</span><TermSource {term} />{/if}
 </span>
 
 <style>

@@ -1,4 +1,6 @@
-export type TermId = 'slot' | 'epoch' | 'pfail' | 'fail' | 'quorum' | 'limits'
+import type { TermId } from './term-sources.ts'
+
+export type { TermId }
 
 export interface TextPart {
   readonly text: string
@@ -7,15 +9,35 @@ export interface TextPart {
   readonly mark?: string
 }
 
-/** Each term as the page's texts write it, in all languages. */
-const WRITTEN = /(?<slot>\b[Ss]lots?\b|槽)|(?<epoch>\b[Ee]pochs?\b|纪元)|(?<pfail>\bPFAIL\b)|(?<fail>\bFAIL\b)|(?<quorum>\b[Qq]uorum\b|法定人数)|(?<limits>\b[Ll]imits of a cluster\b|集群的限制)/g
+/** Terms as the page's texts write them, in all languages. A longer one comes before one that it contains. */
+const WRITTEN: readonly (readonly [TermId, RegExp])[] = [
+  ['open-slot', /\b[Oo]pen slots?\b/],
+  ['slot', /\b[Ss]lots?\b|槽/],
+  ['hash-tag', /\b[Hh]ash tags?\b|哈希标签/],
+  ['epoch', /\b[Ee]pochs?\b|纪元/],
+  ['pfail', /\bPFAIL\b/],
+  ['fail', /\bFAIL\b/],
+  ['quorum', /\b[Qq]uorum\b|法定人数/],
+  ['moved', /\bMOVED\b/],
+  ['ask', /\bASK\b/],
+  ['crossslot', /\bCROSSSLOT\b/],
+  ['replica', /\b[Rr]eplicas?\b|副本/],
+  ['failover', /\b[Ff]ailovers?\b|故障转移/],
+  ['gossip', /\b[Gg]ossip\b/],
+  ['lag', /\b[Ll]ag\b|复制延迟/],
+  ['backlog', /\b[Bb]acklog\b|积压缓冲区/],
+  ['sdown', /\b[SO]DOWN\b/],
+  ['limits', /\b[Ll]imits of a cluster\b|集群的限制/],
+]
+const ANY_WRITTEN = new RegExp(WRITTEN.map(([, { source }]) => `(${source})`).join('|'), 'g')
 
 /** Cuts a text at the first mention of each term. */
 export function partsOf(text: string): TextPart[] {
   const parts: TextPart[] = []
   let end = 0
-  for (const { 0: word, index, groups = {} } of text.matchAll(WRITTEN)) {
-    const term = Object.keys(groups).find((name) => groups[name] !== undefined) as TermId
+  for (const match of text.matchAll(ANY_WRITTEN)) {
+    const { 0: word, index } = match
+    const [term] = WRITTEN[match.indexOf(word, 1) - 1]!
     if (parts.some((part) => part.term === term)) continue
     const mark = /^[.,:;)。，：；、）]*/.exec(text.slice(index + word.length))![0]
     parts.push({ text: text.slice(end, index) }, { text: word, term, mark })

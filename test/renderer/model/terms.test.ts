@@ -9,10 +9,11 @@ describe('terms in a text', () => {
   })
 
   it('are not found inside other words', () => {
-    expect(partsOf('Slotscope: CROSSSLOT and FAILOVER may fail')).toEqual([{ text: 'Slotscope: CROSSSLOT and FAILOVER may fail' }])
+    expect(partsOf('Slotscope: ASKING and FAILOVER may fail')).toEqual([{ text: 'Slotscope: ASKING and FAILOVER may fail' }])
   })
 
   it.each([['English', en], ['Chinese', zhCN]])('are found by their names in %s', (_, { terms }) => {
-    expect(Object.values(terms).map(({ name }) => partsOf(name).find(({ term }) => term !== undefined)?.term)).toEqual(['slot', 'epoch', 'pfail', 'fail', 'quorum', 'limits'])
+    const marked = ['slot', 'hash-tag', 'epoch', 'pfail', 'fail', 'quorum', 'moved', 'ask', 'crossslot', 'replica', 'failover', 'lag', 'backlog', 'sdown', 'limits'] as const
+    expect(marked.map((id) => partsOf(terms[id].name).find(({ term }) => term !== undefined)?.term)).toEqual(marked)
   })
 })
