@@ -7,7 +7,7 @@ import { deploySchemas, type DeployAnswers } from './deploy.ts'
 import { drillSchemas, type DrillAnswers, type DrillEvents } from './drills.ts'
 import { figureSchemas, type FigureAnswers, type FigureEvents } from './figures.ts'
 import { gossipSchemas, type GossipAnswers, type GossipEvents } from './gossip.ts'
-import { keySchemas, type KeyAnswers, type KeyEvents } from './keys.ts'
+import { keySchemas, type KeyAnswers } from './keys.ts'
 import { labSchemas, type LabAnswers } from './lab.ts'
 import { listeningSchemas, type ListeningAnswers, type ListeningEvents } from './listening.ts'
 import { partitionSchemas, type PartitionAnswers } from './partition.ts'
@@ -57,7 +57,7 @@ export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, Connecti
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
 export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents,
-  KeyEvents, ValueEvents, BulkEvents, SizeEvents, FigureEvents, ListeningEvents {}
+  ValueEvents, BulkEvents, SizeEvents, FigureEvents, ListeningEvents {}
 
 export type CallName = keyof typeof callSchemas
 export type CallArgument<N extends CallName> = v.InferInput<(typeof callSchemas)[N]>

@@ -1,9 +1,34 @@
-/* The list of keys: search, tree and rows. */
+import * as v from 'valibot'
+import type { KeyFacts, KeyListView } from '../keys/browse/browse-data.ts'
+import { id, key, keyFilter, scanSpeed } from './fields.ts'
 
-export const keySchemas = {} as const
+/* The list of keys. A page has one search at a time, whose keys stay with the services. Names are written as `exactText` writes them. */
 
-export const keyTimeLimitsS = {} as const
+export type * from '../keys/browse/browse-data.ts'
 
-export type KeyAnswers = Record<never, never>
+const MOST_ROWS = 300
+const count = v.pipe(v.number(), v.integer(), v.minValue(0))
+/** Without one, the keys are a plain list. */
+const separator = v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(16)))
 
-export type KeyEvents = Record<never, never>
+export const keySchemas = {
+  /** Ends the page's last search and begins a new one. */
+  'keys.search': v.object({ connectionId: id, filter: keyFilter, separator, speed: scanSpeed }),
+  'keys.rows': v.object({ searchId: id, first: count, count: v.pipe(count, v.maxValue(MOST_ROWS)), speed: scanSpeed }),
+  'keys.pause': v.object({ searchId: id, isPaused: v.boolean() }),
+  'keys.arrange': v.object({ searchId: id, separator }),
+  'keys.fold': v.object({ searchId: id, folder: key, isOpen: v.boolean() }),
+  /** Tells the list of a key that the user has made, renamed or deleted. */
+  'keys.note': v.object({ searchId: id, added: v.optional(key), removed: v.optional(key) }),
+  'keys.facts': v.object({ connectionId: id, names: v.pipe(v.array(key), v.maxLength(MOST_ROWS)) }),
+} as const
+
+export interface KeyAnswers {
+  'keys.search': { readonly searchId: string }
+  'keys.rows': KeyListView
+  'keys.pause': null
+  'keys.arrange': null
+  'keys.fold': null
+  'keys.note': null
+  'keys.facts': readonly KeyFacts[]
+}

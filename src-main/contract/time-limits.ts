@@ -2,7 +2,6 @@ import { bulkTimeLimitsS } from './bulk.ts'
 import { connectionTimeLimitsS } from './connections.ts'
 import type { CallName } from './contract.ts'
 import { figureTimeLimitsS } from './figures.ts'
-import { keyTimeLimitsS } from './keys.ts'
 import { labTimeLimitsS } from './lab.ts'
 import { listeningTimeLimitsS } from './listening.ts'
 import { sandboxTimeLimitsS } from './sandboxes.ts'
@@ -14,7 +13,7 @@ const DEFAULT_S = 30
 /** Apart from contract.ts, so that the page's bundle doesn't carry all schemas. */
 const LIMITS_S: Readonly<Partial<Record<CallName, number>>> = {
   ...connectionTimeLimitsS, ...labTimeLimitsS, ...sandboxTimeLimitsS, ...tribTimeLimitsS,
-  ...keyTimeLimitsS, ...valueTimeLimitsS, ...bulkTimeLimitsS, ...sizeTimeLimitsS, ...figureTimeLimitsS, ...listeningTimeLimitsS,
+  ...valueTimeLimitsS, ...bulkTimeLimitsS, ...sizeTimeLimitsS, ...figureTimeLimitsS, ...listeningTimeLimitsS,
 }
 
 /** Seconds after which a page gives up waiting for an answer. */

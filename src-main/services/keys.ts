@@ -1,7 +1,77 @@
+import { randomUUID } from 'node:crypto'
+import { Refusal } from '../contract/errors.ts'
 import type { KeyAnswers } from '../contract/keys.ts'
+import { bytesFromText } from '../engine/text.ts'
+import { bytesFromExact } from '../explorer/exact-text.ts'
+import { factsOfKeys } from '../keys/browse/key-facts.ts'
+import { KeySearch, type KeySearchOptions } from '../keys/browse/key-search.ts'
 import type { CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
-export function keyCalls(_grounds: Grounds): CallTable<keyof KeyAnswers> {
-  return {}
+/** The one search of each page. It ends with its page or its connection. */
+class Searches {
+  readonly #grounds: Grounds
+  readonly #ofPage = new Map<string, { readonly searchId: string; readonly search: KeySearch; readonly unlisten: () => void }>()
+
+  constructor(grounds: Grounds) {
+    this.#grounds = grounds
+    grounds.onPageClosed((sessionId) => this.#end(sessionId))
+  }
+
+  begin(sessionId: string, connectionId: string, options: KeySearchOptions): string {
+    const connection = this.#grounds.connections.get(connectionId)
+    const search = new KeySearch(connection.reach, options)
+    const searchId = randomUUID()
+    this.#end(sessionId)
+    this.#ofPage.set(sessionId, { searchId, search, unlisten: connection.onClosed(() => this.#end(sessionId)) })
+    search.run().catch((failure: unknown) => this.#grounds.log(`keys.search failed: ${String(failure)}`))
+    return searchId
+  }
+
+  /** @throws Refusal NOT_FOUND */
+  get(sessionId: string, searchId: string): KeySearch {
+    const known = this.#ofPage.get(sessionId)
+    if (known?.searchId !== searchId) throw new Refusal('NOT_FOUND', 'that search has ended')
+    return known.search
+  }
+
+  #end(sessionId: string): void {
+    const known = this.#ofPage.get(sessionId)
+    this.#ofPage.delete(sessionId)
+    known?.unlisten()
+    known?.search.stop()
+  }
+}
+
+export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
+  const searches = new Searches(grounds)
+  return {
+    'keys.search': ({ connectionId, filter, separator, speed }, { sessionId }) => ({ searchId: searches.begin(sessionId, connectionId, { filter, speed, separator: separator && bytesFromText(separator) }) }),
+    'keys.rows': ({ searchId, first, count, speed }, { sessionId }) => {
+      const search = searches.get(sessionId, searchId)
+      search.setSpeed(speed)
+      return search.view(first, count)
+    },
+    'keys.pause': ({ searchId, isPaused }, { sessionId }) => {
+      searches.get(sessionId, searchId)[isPaused ? 'pause' : 'resume']()
+      return null
+    },
+    'keys.arrange': async ({ searchId, separator }, { sessionId }) => {
+      await searches.get(sessionId, searchId).tree.arrange(separator && bytesFromText(separator))
+      return null
+    },
+    'keys.fold': async ({ searchId, folder, isOpen }, { sessionId }) => {
+      await searches.get(sessionId, searchId).tree[isOpen ? 'reveal' : 'close'](bytesFromExact(folder))
+      return null
+    },
+    'keys.note': async ({ searchId, added, removed }, { sessionId }) => {
+      const { tree } = searches.get(sessionId, searchId)
+      if (removed !== undefined) tree.delete(bytesFromExact(removed))
+      if (added === undefined) return null
+      tree.add(bytesFromExact(added))
+      await tree.reveal(bytesFromExact(added))
+      return null
+    },
+    'keys.facts': ({ connectionId, names }) => factsOfKeys(grounds.connections.get(connectionId).reach, names),
+  }
 }

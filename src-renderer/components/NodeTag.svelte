@@ -12,7 +12,7 @@
     display: inline-flex;
     align-items: center;
     gap: 6px;
-    font-family: var(--font-mono);
+    font-family: var(--mono);
     font-size: var(--text-small);
     white-space: nowrap;
   }

@@ -1,20 +1,81 @@
 import type { KeyFilter } from '../../src-main/contract/model.ts'
+import { KeyResults } from './key-results.svelte.ts'
+import { recall, remember } from './remembered.ts'
 import type { Surroundings } from './surroundings.ts'
 
+export const KEY_PAGES = ['browse', 'sizes', 'bulk'] as const
+export const ARRANGEMENTS = ['tree', 'flat'] as const
+export const ALL_KEYS: KeyFilter = { pattern: '' }
+
+/** The tab Keys: its page, the search in its list, and the key that is open. */
 export class Keys {
-  readonly around: Surroundings
+  page = $state<(typeof KEY_PAGES)[number]>('browse')
+  arrangement = $state(recall('keyArrangement', ARRANGEMENTS) ?? 'tree')
+  #results = $state.raw<KeyResults | undefined>(undefined)
+  #isOutdated = $state(false)
+  #opened = $state.raw<{ readonly connectionId: string | undefined; readonly name: string } | undefined>(undefined)
+  readonly #around: Surroundings
 
   constructor(around: Surroundings) {
-    this.around = around
+    this.#around = around
+    // The services forget a search when its page is cut off.
+    around.bridge.onLink((status) => status === 'offline' && this.outdate())
   }
-  page = $state<'browse' | 'sizes' | 'bulk'>('browse')
 
-  /** Opens a key in the list. @param name as `exactText` writes it */
-  show(_name: string): void {}
+  /** Undefined until the selected connection has been searched. */
+  get results(): KeyResults | undefined {
+    return this.#results?.connectionId === this.#around.connections.selectedId ? this.#results : undefined
+  }
 
-  /** Shows the list with these keys. */
-  search(_filter: KeyFilter): void {}
+  get needsScan(): boolean {
+    return this.results === undefined || this.#isOutdated
+  }
 
-  /** Keys were added or removed, so the list is out of date. */
-  outdate(): void {}
+  /** The name of the key whose value is shown, as `exactText` writes it. */
+  get opened(): string | undefined {
+    return this.#opened?.connectionId === this.#around.connections.selectedId ? this.#opened?.name : undefined
+  }
+
+  set opened(name: string | undefined) {
+    this.#opened = name === undefined ? undefined : { connectionId: this.#around.connections.selectedId, name }
+  }
+
+  /** Undefined for a plain list. */
+  get separator(): string | undefined {
+    return this.arrangement === 'tree' ? this.#around.settings.separator : undefined
+  }
+
+  arrange(arrangement: (typeof ARRANGEMENTS)[number]): void {
+    this.arrangement = arrangement
+    remember('keyArrangement', arrangement)
+  }
+
+  /** Turns to the list and opens a key. */
+  show(name: string): void {
+    this.opened = name
+    this.#turnToList()
+  }
+
+  /** Turns to the list and searches. */
+  search(filter: KeyFilter): void {
+    const { selectedId } = this.#around.connections
+    if (selectedId === undefined) return
+    this.#results = new KeyResults(this.#around, selectedId, filter, this.separator)
+    this.#isOutdated = false
+    this.#turnToList()
+  }
+
+  scanAgain(): void {
+    this.search(this.results?.filter ?? ALL_KEYS)
+  }
+
+  /** Keys were added or removed, so the list scans again when it is next in sight. */
+  outdate(): void {
+    this.#isOutdated = true
+  }
+
+  #turnToList(): void {
+    this.page = 'browse'
+    this.#around.layout.view = 'keys'
+  }
 }

@@ -43,6 +43,7 @@ export class KeyWalk {
   #lastSeen: Topology | undefined
   #haveSlotsMoved = false
   #isStopped = false
+  #pause: PromiseWithResolvers<void> | undefined
 
   constructor(reach: Reach, options: KeyWalkOptions) {
     const { topology } = reach
@@ -71,6 +72,17 @@ export class KeyWalk {
   /** No further keys are handed over. */
   stop(): void {
     this.#isStopped = true
+    this.resume()
+  }
+
+  /** Each shard finishes its step, and keeps its cursor. */
+  pause(): void {
+    if (!this.#isStopped) this.#pause ??= Promise.withResolvers()
+  }
+
+  resume(): void {
+    this.#pause?.resolve()
+    this.#pause = undefined
   }
 
   async #walk(lane: Lane): Promise<void> {
@@ -84,6 +96,7 @@ export class KeyWalk {
   }
 
   async #step(lane: Lane): Promise<void> {
+    await this.#pause?.promise
     const keys = await this.#nextKeys(lane)
     this.#noteMoves()
     if (lane.state === 'failed') return

@@ -2,9 +2,11 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import PageSwitch from '../../components/PageSwitch.svelte'
   import { getApp } from '../../state/app.svelte.ts'
+  import { KEY_PAGES } from '../../state/keys.svelte.ts'
   import BulkDialogs from '../bulk/BulkDialogs.svelte'
   import BulkPage from '../bulk/BulkPage.svelte'
   import SizesPage from '../sizes/SizesPage.svelte'
+  import BrowsePage from './BrowsePage.svelte'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const app = getApp()
@@ -17,12 +19,14 @@
   })
 </script>
 
-<PageSwitch label={app.messages.tabs.keys} pages={['browse', 'sizes', 'bulk']} names={app.messages.keys.pages} selected={keys.page} testId="keys-page" onselect={(page) => (keys.page = page)}>
+<PageSwitch label={app.messages.tabs.keys} pages={KEY_PAGES} names={app.messages.keys.pages} selected={keys.page} testId="keys-page" onselect={(page) => (keys.page = page)}>
   {#key connection.connectionId}
     {#if keys.page === 'sizes'}
       <SizesPage {connection} />
     {:else if keys.page === 'bulk'}
       <BulkPage {connection} />
+    {:else}
+      <BrowsePage {connection} />
     {/if}
   {/key}
 </PageSwitch>

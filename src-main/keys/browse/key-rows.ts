@@ -1,0 +1,30 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import { displayText } from '../../explorer/display-text.ts'
+import { exactText } from '../../explorer/exact-text.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { FolderRow, KeyRow } from './browse-data.ts'
+import type { KeyTree, TreeRow } from './key-tree.ts'
+
+const MOST_LABEL_CHARS = 200
+/** A call takes names of 65,536 characters, and a byte may need four. */
+const MOST_NAME_BYTES = 16_000
+const MOST_PATTERN_CHARS = 4096
+
+/** A row as the page gets it. */
+export function shownRow({ kind, name: bytes, parent, depth, isOpen }: TreeRow, tree: KeyTree, reach: Reach): KeyRow | FolderRow {
+  const name = bytes.length > MOST_NAME_BYTES ? undefined : exactText(bytes)
+  if (kind === 'key') {
+    const slot = reach.topology.kind === 'cluster' ? keySlot(bytes) : undefined
+    return { kind, name, depth, label: labelOf(bytes.slice(parent.length)), slot, owner: reach.ownerOf(bytes) }
+  }
+  const pattern = name === undefined ? undefined : exactText(`${bytes.replace(/[*?[\]\\]/g, '\\$&')}*`)
+  const label = labelOf(bytes.slice(parent.length, -tree.separator!.length))
+  return { kind, name, depth, label, isOpen, keyCount: tree.keyCountIn(bytes), pattern: pattern !== undefined && pattern.length <= MOST_PATTERN_CHARS ? pattern : undefined }
+}
+
+function labelOf(part: Bytes): string {
+  if (part.length <= MOST_LABEL_CHARS) return exactText(part)
+  const { text } = displayText(part, MOST_LABEL_CHARS)
+  return part.length > 4 * MOST_LABEL_CHARS && !text.endsWith('…') ? `${text}…` : text
+}

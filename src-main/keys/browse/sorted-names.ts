@@ -1,0 +1,92 @@
+import type { Bytes } from '../../engine/bytes.ts'
+
+const MOST_IN_BLOCK = 512
+
+/** A set of names in the order of their bytes. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
+export class SortedNames {
+  #blocks: Bytes[][] = []
+  /** The rank of each block's first name; undefined after a change. */
+  #starts: number[] | undefined
+  #size = 0
+
+  get size(): number {
+    return this.#size
+  }
+
+  /** @returns false if it was there */
+  add(name: Bytes): boolean {
+    if (this.#blocks.length === 0) this.#blocks.push([])
+    const at = this.#blockOf(name)
+    const block = this.#blocks[at]!
+    const place = placeIn(block, name)
+    if (block[place] === name) return false
+    block.splice(place, 0, name)
+    if (block.length > MOST_IN_BLOCK) this.#blocks.splice(at + 1, 0, block.splice(MOST_IN_BLOCK / 2))
+    this.#changeSize(1)
+    return true
+  }
+
+  /** @returns false if it was not there */
+  delete(name: Bytes): boolean {
+    const at = this.#blockOf(name)
+    const block = this.#blocks[at] ?? []
+    const place = placeIn(block, name)
+    if (block[place] !== name) return false
+    block.splice(place, 1)
+    if (block.length === 0) this.#blocks.splice(at, 1)
+    this.#changeSize(-1)
+    return true
+  }
+
+  /** How many names come before this one, whether it is in the set or not. */
+  rankOf(name: Bytes): number {
+    if (this.#size === 0) return 0
+    const at = this.#blockOf(name)
+    return this.#blockStarts()[at]! + placeIn(this.#blocks[at]!, name)
+  }
+
+  at(rank: number): Bytes | undefined {
+    const starts = this.#blockStarts()
+    const at = firstWhere(starts.length, (index) => starts[index]! > rank) - 1
+    return this.#blocks[at]?.[rank - starts[at]!]
+  }
+
+  /** The names from `least` on. The set must not change while they are read. */
+  *from(least: Bytes): Generator<Bytes> {
+    for (let at = this.#blockOf(least), isFirst = true; at < this.#blocks.length; at++, isFirst = false) {
+      const block = this.#blocks[at]!
+      yield* isFirst ? block.slice(placeIn(block, least)) : block
+    }
+  }
+
+  #changeSize(by: number): void {
+    this.#size += by
+    this.#starts = undefined
+  }
+
+  /** The last block that doesn't begin after the name, or else the first. */
+  #blockOf(name: Bytes): number {
+    const blocks = this.#blocks
+    return Math.max(0, firstWhere(blocks.length, (index) => blocks[index]![0]! > name) - 1)
+  }
+
+  #blockStarts(): number[] {
+    let rank = 0
+    return (this.#starts ??= this.#blocks.map(({ length }) => (rank += length) - length))
+  }
+}
+
+function placeIn(block: readonly Bytes[], name: Bytes): number {
+  return firstWhere(block.length, (index) => block[index]! >= name)
+}
+
+/** Binary search. @returns `count` if it holds for no index */
+function firstWhere(count: number, holds: (index: number) => boolean): number {
+  let [low, high] = [0, count]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (holds(middle)) high = middle
+    else low = middle + 1
+  }
+  return low
+}
