@@ -13,5 +13,5 @@ export const keyFilter = v.object({
   pattern: v.pipe(v.string(), v.maxLength(4096)),
   type: v.optional(v.pipe(v.string(), v.regex(/^[!-~]{1,40}$/))),
   expiry: v.optional(v.union([v.picklist(['never', 'some']), v.pipe(v.number(), v.integer(), v.minValue(1))])),
-  slots: v.optional(v.pipe(v.tuple([slot, slot]), v.check(([first, last]) => first <= last, 'the first slot comes after the last'), v.readonly())),
+  slots: v.optional(v.custom<readonly [number, number]>((given) => v.is(v.strictTuple([slot, slot]), given) && given[0] <= given[1], 'must be a first and a last slot')),
 })
