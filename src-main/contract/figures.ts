@@ -1,26 +1,52 @@
 import * as v from 'valibot'
 import type { FigureHistory, Glance } from '../figures/history/history-data.ts'
+import type { BigCommands, ClientRow, CommandCost, CommandLog, Differences, LatencyEvents, NodeReport, Rows } from '../figures/tables/table-data.ts'
 import { id } from './fields.ts'
 
 export type * from '../figures/history/history-data.ts'
 export type * from '../figures/silence.ts'
+export type * from '../figures/tables/table-data.ts'
 
 /* The figures of each node. */
 
 const ofConnection = v.object({ connectionId: id })
+const cell = v.union([v.number(), v.string(), v.null(), v.object({ exact: v.string() })])
+
+export type SheetCell = v.InferInput<typeof cell>
 
 export const figureSchemas = {
   /** A connection in a few figures. From this call or the next one on, its nodes are sampled until it closes. */
   'figures.glance': ofConnection,
   /** The rounds from a time on. Calls keep the sampling at its quickest for a few seconds. */
   'figures.history': v.object({ connectionId: id, fromMs: v.number() }),
+  'figures.slowLog': ofConnection,
+  'figures.latency': ofConnection,
+  /** With a filter, only the clients that have it in one of their texts. */
+  'figures.clients': v.object({ connectionId: id, filter: v.pipe(v.string(), v.maxLength(200)) }),
+  'figures.commands': ofConnection,
+  'figures.bigCommands': ofConnection,
+  'figures.differences': ofConnection,
+  /** Rows of a table as lines of a CSV file. */
+  'figures.csv': v.object({ rows: v.pipe(v.array(v.pipe(v.array(cell), v.maxLength(30))), v.maxLength(200)), isFirst: v.boolean() }),
 } as const
 
-export const figureTimeLimitsS = {} as const
+/** Nodes are asked in turns, and each that hangs takes some seconds of its turn. */
+const SURVEY_S = 180
+
+export const figureTimeLimitsS = {
+  'figures.slowLog': SURVEY_S, 'figures.latency': SURVEY_S, 'figures.clients': SURVEY_S, 'figures.commands': SURVEY_S, 'figures.bigCommands': SURVEY_S, 'figures.differences': SURVEY_S,
+} as const
 
 export interface FigureAnswers {
   'figures.glance': Glance
   'figures.history': FigureHistory
+  'figures.slowLog': NodeReport<CommandLog>
+  'figures.latency': NodeReport<LatencyEvents>
+  'figures.clients': NodeReport<Rows<ClientRow>>
+  'figures.commands': NodeReport<Rows<CommandCost>>
+  'figures.bigCommands': NodeReport<BigCommands>
+  'figures.differences': Differences
+  'figures.csv': string
 }
 
 export type FigureEvents = Record<never, never>

@@ -1,5 +1,14 @@
 import type { FigureAnswers } from '../contract/figures.ts'
+import { bytesFromExact } from '../explorer/exact-text.ts'
 import { Sampler } from '../figures/history/sampler.ts'
+import { readClients } from '../figures/tables/clients.ts'
+import { readCommandCosts } from '../figures/tables/command-costs.ts'
+import { readBigCommands, readSlowLog } from '../figures/tables/command-logs.ts'
+import { csvPortion } from '../figures/tables/csv-portion.ts'
+import { differencesIn } from '../figures/tables/differences.ts'
+import { readLatencyEvents } from '../figures/tables/latency-events.ts'
+import { readSetup } from '../figures/tables/node-setup.ts'
+import { survey } from '../figures/tables/survey.ts'
 import type { CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
@@ -23,5 +32,12 @@ export function figureCalls({ connections, log }: Grounds): CallTable<keyof Figu
   return {
     'figures.glance': ({ connectionId }) => samplerOf(connectionId).glance(),
     'figures.history': ({ connectionId, fromMs }) => samplerOf(connectionId).history(fromMs),
+    'figures.slowLog': ({ connectionId }) => survey(connections.get(connectionId).reach, readSlowLog),
+    'figures.latency': ({ connectionId }) => survey(connections.get(connectionId).reach, readLatencyEvents),
+    'figures.clients': ({ connectionId, filter }) => survey(connections.get(connectionId).reach, (asker) => readClients(asker, bytesFromExact(filter))),
+    'figures.commands': ({ connectionId }) => survey(connections.get(connectionId).reach, readCommandCosts),
+    'figures.bigCommands': ({ connectionId }) => survey(connections.get(connectionId).reach, readBigCommands),
+    'figures.differences': async ({ connectionId }) => differencesIn(await survey(connections.get(connectionId).reach, readSetup)),
+    'figures.csv': ({ rows, isFirst }) => csvPortion(rows, isFirst),
   }
 }

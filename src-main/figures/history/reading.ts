@@ -12,6 +12,8 @@ export interface Reading {
 const COUNTERS = ['total_commands_processed', 'total_connections_received', 'total_net_input_bytes', 'total_net_output_bytes', 'keyspace_hits', 'keyspace_misses', 'evicted_keys', 'rejected_connections']
 /** A server's clock that disagrees with ours by more than this factor has been set. */
 const MOST_CLOCK_FACTOR = 4
+/** Offsets that were told further apart differ by what was written in between. */
+const SAME_MOMENT_MS = 500
 
 /** A node's figures, all but its lag. Rates are unknown for the one step in which its counters started again. */
 export function figuresOf(now: Reading, before: Reading | undefined): NodeFigures {
@@ -40,8 +42,9 @@ export function lagBytes(replica: Reading, primary: Reading): number | undefined
   const history = replica.fields.get('master_replid')
   const isSameHistory = history === primary.fields.get('master_replid') || history === primary.fields.get('master_replid2')
   const [copied, written] = [amount(replica, 'slave_repl_offset'), amount(primary, 'master_repl_offset')]
+  const isSameMoment = Math.abs(primary.atMs - replica.atMs) <= SAME_MOMENT_MS
   // The replica may have answered a moment after its primary.
-  return !isSameHistory || copied === undefined || written === undefined ? undefined : Math.max(0, written - copied)
+  return !isSameHistory || !isSameMoment || copied === undefined || written === undefined ? undefined : Math.max(0, written - copied)
 }
 
 export function amount({ fields }: Reading, name: string): number | undefined {
