@@ -3,6 +3,7 @@ import { cli } from './cli.ts'
 import { drills, writeLoss } from './drills.ts'
 import { failover } from './failover.ts'
 import { hundred } from './hundred.ts'
+import { keys } from './keys.ts'
 import { launch } from './launch.ts'
 import { memory } from './memory.ts'
 import { moves } from './moves.ts'
@@ -16,7 +17,7 @@ import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy, drills, 'write-loss': writeLoss, soak }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy, drills, 'write-loss': writeLoss, soak, keys }
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]

@@ -6,6 +6,7 @@ import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
 import { HOSTILE_CORPUS } from '../support/hostile-corpus.ts'
 import { isMissing } from '../support/program.ts'
 import { seriousFindings } from './accessible.ts'
+import { fromMenuOf } from './breaking.ts'
 import { startSandbox, Workbench } from './workbench.ts'
 
 /** One combination; SLOTSCOPE_STORIES=all takes all eight. */
@@ -139,8 +140,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
     await victim!.wait(1, 10_000)
     cluster.disconnect()
     await page.getByTestId('tab-topology').click()
-    await page.getByTestId(`node-${victim!.options.port}`).first().click({ button: 'right' })
-    await page.getByTestId('menu').locator('[data-testid$=kill]').click()
+    await fromMenuOf(page, [victim!.options.port!], 'sandbox-kill')
     await page.getByTestId('tab-keys').click()
     await page.getByTestId('keys-refresh').click()
     await expect.poll(() => page.getByTestId('walk-troubles').innerText(), WAIT).toContain(`127.0.0.1:${victim!.options.port}`)
