@@ -41,8 +41,9 @@ export class KeyResults {
 
   lookAt(inSight: RowWindow): void {
     this.#inSight = inSight
-    const { first = 0, rows = [] } = this.view ?? {}
-    if (inSight.first < first || inSight.end > first + rows.length) void this.load()
+    const { first = 0, rows = [], rowCount = 0 } = this.view ?? {}
+    const [from, to] = [Math.max(0, inSight.first - SPARE_ROWS / 2), Math.min(rowCount, inSight.end + SPARE_ROWS / 2)]
+    if (from < first || to > first + rows.length) void this.load()
   }
 
   /** One call is under way at a time, so fast scrolling asks only for where it has got to. */

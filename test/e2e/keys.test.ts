@@ -124,12 +124,11 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
   it('shows hostile names as text, in rows of one height', async () => {
     await Promise.all(HOSTILE_CORPUS.map((name) => cluster.set(Buffer.from(`odd:${name}`, 'latin1'), 'x')))
     await search('odd:*', HOSTILE_CORPUS.length)
-    await page.getByTestId('key-rows').focus()
-    const seen = new Set<string | null>()
-    while (seen.size < HOSTILE_CORPUS.length) {
-      await page.keyboard.press('PageDown')
+    for (let next = 0; next < HOSTILE_CORPUS.length; ) {
+      await page.getByTestId('key-rows').evaluate((list, top) => list.scrollTo({ top }), 28 * next)
+      await page.locator(`[data-testid=key-row][data-index="${next}"]`).waitFor()
       const inSight = await page.getByTestId('key-row').evaluateAll((all) => all.map((each) => ({ index: each.getAttribute('data-index'), text: each.textContent, heightPx: each.clientHeight, foreignCount: each.querySelectorAll('bdi *').length })))
-      for (const { index } of inSight) seen.add(index)
+      next = Number(inSight.at(-1)!.index) + 1
       expect(inSight.filter(({ text, heightPx, foreignCount }) => /[\p{Cc}\p{Cf}]/u.test(text.replace(/[\n\t]/g, '')) || heightPx !== 28 || foreignCount > 0)).toEqual([])
     }
     await lookAt('hostile')

@@ -24,7 +24,10 @@
   const abovePx = $derived(hiddenAbovePx(list, scrollTopPx))
   const inSight = $derived(visibleRows(list.rowCount, ROW_HEIGHT_PX, abovePx, viewHeightPx, 0))
 
-  $effect(() => results.lookAt(inSight))
+  $effect(() => {
+    const { first, end } = inSight
+    untrack(() => results.lookAt({ first, end }))
+  })
   $effect(() => {
     scroller?.scrollTo({ top: untrack(() => scrollTopPx) })
   })
