@@ -13,9 +13,10 @@
   import KeyRows from './KeyRows.svelte'
 
   const { connection, results, onnew }: { connection: ConnectionInfo; results: KeyResults; onnew: () => void } = $props()
-  const TICK_MS = 250
+  const TICK_MS = 100
+  const TICKS_A_LOAD = 3
   /** Keys expire and slots move while the list stands still. */
-  const TICKS_A_REFRESH = 12
+  const TICKS_A_REFRESH = 30
   const app = getApp()
   const keys = app.keys
   const text = $derived(app.messages.keys)
@@ -34,7 +35,8 @@
     const timer = setInterval(() => {
       if (document.hidden || results.failure !== undefined) return
       const isDue = ++ticks % TICKS_A_REFRESH === 0
-      if (isDue || results.view?.state === 'scanning' || results.busyCount > 0) void results.load()
+      const isGrowing = results.view?.state === 'scanning' || results.busyCount > 0
+      if (isDue || (isGrowing && ticks % TICKS_A_LOAD === 0)) void results.load()
       void results.readFacts(isDue)
     }, TICK_MS)
     return () => clearInterval(timer)
