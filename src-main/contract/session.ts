@@ -16,6 +16,8 @@ export interface Session {
 export interface ChangeUnderWay {
   readonly cluster: string
   readonly kind: string
+  /** Work on many keys, which can't be resumed, only run again. */
+  readonly isBulk?: boolean
 }
 
 /** Sends one event. */

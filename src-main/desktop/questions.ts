@@ -47,7 +47,7 @@ export function closeQuestion(changes: readonly ChangeUnderWay[], words: Desktop
 }
 
 function interruptions(changes: readonly ChangeUnderWay[], words: DesktopWords): string[] {
-  return changes.map(({ cluster, kind }) => words.interrupts(cluster, kind))
+  return changes.map(({ cluster, kind, isBulk }) => (isBulk === true ? words.stopsBulk : words.interrupts)(cluster, kind))
 }
 
 export type ReloadAnswer = 'reload' | 'leave'

@@ -21,6 +21,11 @@ export function textOfFile(bytes: Uint8Array): string {
   }
 }
 
+/** The encoding of a file that is too large to read at once, by its first bytes. */
+export function encodingOfFile(head: Uint8Array): ByteOrder | 'utf-8' {
+  return orderByMark(head) ?? orderByZeros(head) ?? 'utf-8'
+}
+
 /** The text of a file that a browser has read. Browsers decode every file as UTF-8 and replace other bytes with U+FFFD. @throws UnreadableText */
 export function textOfBrowser(read: string): string {
   const text = read.replace(/^\ufeff/, '')

@@ -1,7 +1,145 @@
-import type { BulkAnswers } from '../contract/bulk.ts'
-import type { CallTable } from './call-table.ts'
+import type { BulkAnswers, JobReport } from '../contract/bulk.ts'
+import type { ValidArgument } from '../contract/contract.ts'
+import { Refusal } from '../contract/errors.ts'
+import { Job } from '../keys/bulk/job.ts'
+import { shownName } from '../keys/bulk/ledger.ts'
+import { Preview } from '../keys/bulk/preview.ts'
+import { reportTable } from '../keys/bulk/report-table.ts'
+import { Spool } from '../keys/bulk/spool.ts'
+import { BulkRefusal } from '../keys/bulk/trouble.ts'
+import { workOf } from '../keys/bulk/work-of.ts'
+import type { CallerScope, CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
-export function bulkCalls(_grounds: Grounds): CallTable<keyof BulkAnswers> {
-  return {}
+const MOST_RUNNING = 4
+const MOST_KEPT = 12
+const MOST_SHOWN_PROBLEMS = 100
+const NEWS_MS = 250
+
+/** The jobs of all pages, and each page's preview and file. */
+export class BulkJobs {
+  readonly #grounds: Grounds
+  /** The oldest first. */
+  readonly #jobs = new Map<string, { readonly job: Job; readonly ended: Promise<void> }>()
+  readonly #previews = new Map<string, Preview>()
+  readonly #spools = new Map<string, Spool>()
+
+  constructor(grounds: Grounds) {
+    this.#grounds = grounds
+    grounds.onPageClosed((sessionId) => this.dismiss(sessionId))
+  }
+
+  get reports(): JobReport[] {
+    return [...this.#jobs.values()].map(({ job }) => job.report).reverse()
+  }
+
+  get running(): { readonly connectionId: string; readonly kind: string }[] {
+    return [...this.#jobs.values()].filter(({ job }) => !job.isOver).map(({ job: { options } }) => ({ connectionId: options.connectionId, kind: options.order.kind }))
+  }
+
+  get(jobId: string): Job {
+    const job = this.#jobs.get(jobId)?.job
+    if (job === undefined) throw new Refusal('NOT_FOUND', 'there is no such job')
+    return job
+  }
+
+  preview({ previewId, connectionId, filter, speed }: ValidArgument<'bulk.preview'>, { sessionId, emit }: CallerScope): void {
+    const preview = new Preview(previewId)
+    const work = filter === undefined ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool()) : preview.ofKeys(this.#grounds.connections.get(connectionId).reach, filter, speed)
+    this.#previews.get(sessionId)?.stop()
+    this.#previews.set(sessionId, preview)
+    void this.#follow(work, () => this.#previews.get(sessionId) === preview && emit('bulk.previewed', preview.report))
+  }
+
+  dismiss(sessionId: string): void {
+    this.#previews.get(sessionId)?.stop()
+    this.#previews.delete(sessionId)
+    this.#spools.get(sessionId)?.close().catch((error: unknown) => this.#log(error))
+    this.#spools.delete(sessionId)
+  }
+
+  async upload({ offset, base64 }: ValidArgument<'bulk.upload'>, sessionId: string): Promise<void> {
+    if (offset === 0) {
+      this.dismiss(sessionId)
+      this.#spools.set(sessionId, new Spool())
+    }
+    const spool = this.#spools.get(sessionId)
+    if (spool?.sizeBytes !== offset) throw new BulkRefusal('the file has to be chosen again')
+    await spool.append(Buffer.from(base64, 'base64'))
+  }
+
+  async start({ connectionId, order, speed }: ValidArgument<'bulk.start'>, sessionId: string): Promise<JobReport> {
+    const { connections } = this.#grounds
+    const source = connections.get(connectionId)
+    const target = order.kind === 'export' ? undefined : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
+    if (this.running.length >= MOST_RUNNING) throw new BulkRefusal(`${MOST_RUNNING} jobs are running already; wait for one, or stop it`)
+    const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: source.reach, target: target?.reach, targetName: target?.info.name })
+    const work = await workOf(job.options, () => this.#takeSpool(sessionId))
+    this.dismiss(sessionId)
+    const ended = this.#follow(job.run(work), () => this.tell())
+    for (const entry of new Set([source, target ?? source])) {
+      void ended.then(entry.onClosed(() => {
+        job.stop('The connection was closed.')
+        return ended
+      }))
+    }
+    this.#jobs.set(job.jobId, { job, ended })
+    const oldest = [...this.#jobs.values()].find((each) => each.job.isOver)
+    if (this.#jobs.size > MOST_KEPT && oldest !== undefined) this.#jobs.delete(oldest.job.jobId)
+    this.tell()
+    return job.report
+  }
+
+  forget(jobId: string): void {
+    if (!this.get(jobId).isOver) throw new Refusal('REFUSED', 'the job is still running')
+    this.#jobs.delete(jobId)
+    this.tell()
+  }
+
+  tell(): void {
+    this.#grounds.broadcast('bulk.changed', { jobs: this.reports })
+  }
+
+  async close(): Promise<void> {
+    for (const sessionId of [...this.#previews.keys(), ...this.#spools.keys()]) this.dismiss(sessionId)
+    for (const { job } of this.#jobs.values()) job.stop()
+    await Promise.all([...this.#jobs.values()].map(({ ended }) => ended))
+  }
+
+  #takeSpool(sessionId: string): Spool {
+    const spool = this.#spools.get(sessionId)
+    if (spool === undefined) throw new BulkRefusal('the file has to be chosen again')
+    this.#spools.delete(sessionId)
+    return spool
+  }
+
+  /** Calls `tell` some times a second, and at the end. Never rejects. */
+  async #follow(work: Promise<void>, tell: () => unknown): Promise<void> {
+    const timer = setInterval(tell, NEWS_MS)
+    await work.catch((error: unknown) => this.#log(error))
+    clearInterval(timer)
+    tell()
+  }
+
+  #log(error: unknown): void {
+    this.#grounds.log(`bulk work failed: ${error instanceof Error ? error.stack : String(error)}`)
+  }
+}
+
+export function bulkCalls(jobs: BulkJobs): CallTable<keyof BulkAnswers> {
+  return {
+    'bulk.preview': (arg, caller) => (jobs.preview(arg, caller), null),
+    'bulk.dismiss': (_, { sessionId }) => (jobs.dismiss(sessionId), null),
+    'bulk.upload': (arg, { sessionId }) => jobs.upload(arg, sessionId).then(() => null, refuse),
+    'bulk.start': (arg, { sessionId }) => jobs.start(arg, sessionId).catch(refuse),
+    'bulk.stop': ({ jobId }) => (jobs.get(jobId).stop(), null),
+    'bulk.forget': ({ jobId }) => (jobs.forget(jobId), null),
+    'bulk.jobs': () => jobs.reports,
+    'bulk.problems': ({ jobId }) => jobs.get(jobId).ledger.entries(0, MOST_SHOWN_PROBLEMS).map(({ key, ...entry }) => ({ ...entry, key: key === undefined ? undefined : shownName(key) })),
+    'bulk.report': ({ jobId, from }) => reportTable(jobs.get(jobId), from),
+  }
+}
+
+function refuse(error: unknown): never {
+  throw error instanceof BulkRefusal ? new Refusal('REFUSED', error.message) : error
 }

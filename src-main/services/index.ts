@@ -8,7 +8,7 @@ import { SessionSecrets, type SecretStore } from '../explorer/connect/secret-sto
 import type { KeySet } from '../partition/key-set.ts'
 import { appDataFolder } from '../sandbox/app-data.ts'
 import { appCalls } from './app.ts'
-import { bulkCalls } from './bulk.ts'
+import { bulkCalls, BulkJobs } from './bulk.ts'
 import type { CallTable } from './call-table.ts'
 import { changeCalls, Changes } from './changes.ts'
 import { clientRedirectCalls, ClientRedirects } from './client-redirects.ts'
@@ -74,6 +74,8 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
   const pageListeners = [terminals, clientRedirects, gossip, lab].map((part) => (sessionId: string): void => part.closeOf(sessionId))
+  const grounds: Grounds = { connections, broadcast, log, onPageClosed: (listener) => pageListeners.push(listener) }
+  const bulk = new BulkJobs(grounds)
   const table: CallTable = {
     ...appCalls({ version, shell }),
     ...sandboxCalls(sandboxes),
@@ -93,7 +95,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...deployCalls(connections),
     ...drillCalls(rehearsals),
     ...gossipCalls(gossip),
-    ...dataCalls({ connections, broadcast, log, onPageClosed: (listener) => pageListeners.push(listener) }),
+    ...dataCalls(grounds, bulk),
   }
 
   const openSession = (sink: EventSink): Session => {
@@ -113,18 +115,18 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     }
   }
 
-  const parts = { connections, sandboxes, terminals, changes }
+  const parts = { connections, sandboxes, terminals, changes, bulk }
   return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts, rehearsals) }
 }
 
-function dataCalls(grounds: Grounds) {
-  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(grounds), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds) }
+function dataCalls(grounds: Grounds, bulk: BulkJobs) {
+  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(bulk), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds) }
 }
 
-async function closeAll({ connections, sandboxes, terminals, changes }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {
+async function closeAll({ connections, sandboxes, terminals, changes, bulk }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {
   terminals.closeAll()
   await rehearsals.close()
-  await changes.close()
+  await Promise.all([changes.close(), bulk.close()])
   await sandboxes.close()
   await connections.closeAll()
 }

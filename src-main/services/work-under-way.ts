@@ -1,4 +1,5 @@
 import type { ChangeUnderWay } from '../contract/session.ts'
+import type { BulkJobs } from './bulk.ts'
 import type { Changes } from './changes.ts'
 import type { Connections } from './connections.ts'
 import type { Sandboxes } from './sandbox.ts'
@@ -14,11 +15,13 @@ interface Parts {
   readonly sandboxes: Sandboxes
   readonly terminals: Terminals
   readonly changes: Changes
+  readonly bulk: BulkJobs
 }
 
 /** What the end of the app would stop or interrupt. */
-export function workUnderWay({ connections, sandboxes, terminals, changes }: Parts): WorkUnderWay {
-  return { sandboxes: sandboxes.own, changes: [...changes.running, ...terminals.changes].map((change) => named(change, connections)) }
+export function workUnderWay({ connections, sandboxes, terminals, changes, bulk }: Parts): WorkUnderWay {
+  const jobs = bulk.running.map((job) => ({ ...named(job, connections), isBulk: true }))
+  return { sandboxes: sandboxes.own, changes: [...[...changes.running, ...terminals.changes].map((change) => named(change, connections)), ...jobs] }
 }
 
 /** What the end of one page would interrupt: its terminals go with it. */

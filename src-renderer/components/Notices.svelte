@@ -10,7 +10,7 @@
     <li class:ok={notice.tone === 'ok'}>
       <Icon name={notice.tone === 'ok' ? 'done' : 'alert'} />
       <div>
-        <strong>{notice.tone === 'ok' ? notice.title : app.messages.errors[notice.code]}</strong>
+        <strong>{notice.tone === 'bad' ? app.messages.errors[notice.code] : notice.title}</strong>
         {#if notice.message}<p>{app.messages.told(notice.message)}</p>{/if}
       </div>
       <button type="button" class="icon-button" onclick={() => app.notices.dismiss(notice.id)} aria-label={app.messages.app.dismiss}>

@@ -1,3 +1,75 @@
 import type { Rule } from './told-rules.ts'
 
-export const BULK: readonly Rule[] = []
+const DISK: Readonly<Record<string, string>> = { 'the disk is full': '磁盘已满', 'Permission denied': '权限不足', 'its folder does not exist': '所在的文件夹不存在' }
+
+const OF_JOBS: readonly Rule[] = [
+  [/^This primary was not scanned to its end.*$/, '这个主节点没有扫描完，上面可能还有这样的键。'],
+  [/^This primary could not be checked afterwards.*$/, '事后无法复查这个主节点，已删除的键可能随它或它的副本重新出现。'],
+  [/^This primary failed or was replaced during the job.*$/, '这个主节点在任务期间发生故障或被取代，它已确认的写入可能丢失。'],
+  [/^The scan of this shard began anew here.*$/, '发生故障转移或连接中断后，该分片的扫描在此节点重新开始。'],
+  [/^Some slots have no primary, so nobody could be asked.*$/, '有些槽没有主节点，无法查询其中的键。'],
+  [/^Slots were moving, so the scan may have missed keys\.$/, '有槽正在迁移，扫描可能漏掉了一些键。'],
+  [/^A last scan found keys that still match\.$/, '最后一次扫描发现仍有匹配的键。'],
+  [/^There were too many keys to remember them all.*$/, '键太多，无法全部记住，扫描重复返回的键可能被计数两次。'],
+  [/^Scripts are not allowed here, so type and expiry.*$/, '这里不允许脚本，因此类型和过期时间是在更改每个键之前片刻检查的。'],
+  [/^DUMP and RESTORE don’t work between these servers.*$/, '这些服务器之间无法使用 DUMP 和 RESTORE，因此值是逐个元素复制的。'],
+  [/^The connection was made read-only\.$/, '连接已被设为只读。'],
+  [/^The connection was closed\.$/, '连接已关闭。'],
+  [/^(\d+) jobs are running already.*$/, (count) => `已有 ${count} 个任务在运行，请等待或停止其中一个。`],
+  [/^the job is still running$/, '任务仍在运行。'],
+  [/^each key would be copied onto itself.*$/, '每个键都会复制到它自己上。请换一个前缀或其他服务器。'],
+  [/^(.+) exists already; choose another name$/, (path) => `${path} 已存在，请换一个名称。`],
+  [/^(.+) can't be written: (the disk is full|Permission denied|its folder does not exist|E[A-Z]+)$/, (path, why) => `无法写入 ${path}：${DISK[why] ?? why}`],
+]
+
+const OF_KEYS: readonly Rule[] = [
+  [/^the scan did not meet it.*$/, '扫描时没有遇到它，可能是之后写入的'],
+  [/^it was deleted but is there again.*$/, '已删除但再次出现：有客户端写入了它，或仍保有它的副本接替了主节点'],
+  [/^the first try was not answered.*$/, '第一次尝试没有收到回复，第二次尝试时已无需处理'],
+  [/^it has no expiry, or is gone$/, '它没有过期时间，或已不存在'],
+  [/^it has changed and no longer matches$/, '它已被更改，不再匹配'],
+  [/^the reply makes no sense$/, '无法理解服务器的回复'],
+  [/^its groups have more than 20,000 pending entries$/, '它的消费者组有超过 20,000 条待处理条目'],
+  [/^it changed while it was read$/, '读取期间它被更改了'],
+  [/^the job was stopped in the middle of this key$/, '任务在处理此键的中途被停止'],
+  [/^a value of this type can only be read at once.*$/, '这种类型的值只能一次读完，而它超过了 8 MB'],
+  [/^a key of that name exists already$/, '已存在同名的键'],
+  [/^a part of its value was lost on the node.*$/, '写入期间，它的部分值在节点上丢失了'],
+  [/^its name does not begin with the old prefix$/, '键名不以要去掉的前缀开头'],
+  [/^its name has the new prefix already$/, '键名已带有新前缀'],
+  [/^its copy would have the old prefix too$/, '复制出的键名仍会带有要去掉的前缀'],
+  [/^its elements are too large for a line of 16 MB$/, '它的元素太大，一行 16 MB 放不下'],
+  [/^its value is too large for a cell of a spreadsheet.*$/, '值太大，电子表格的单元格放不下（JSON Lines 没有此限制）'],
+]
+
+const OF_FILES: readonly Rule[] = [
+  [/^the file has to be chosen again$/, '请重新选择文件。'],
+  [/^The file is cut off: the end of the export is missing\.$/, '文件被截断：缺少导出的结尾。'],
+  [/^The export that made this file was incomplete\.$/, '生成此文件的那次导出没有全部完成。'],
+  [/^The file has more or fewer keys than its export wrote\.$/, '文件中的键数与导出时写入的不一致。'],
+  [/^this export is from a newer version of Slotscope$/, '此文件由更新版本的 Slotscope 导出。'],
+  [/^this is a workbook, an archive or a snapshot.*$/, '这是工作簿、压缩包或快照。只能导入 CSV 和 JSON Lines。'],
+  [/^this file is empty$/, '文件是空的。'],
+  [/^this file is neither in UTF-8 nor in UTF-16.*$/, '文件既不是 UTF-8 也不是 UTF-16。请另存为 UTF-8（电子表格中称为“CSV UTF-8”）后重新选择。'],
+  [/^this file ends in the middle of a character.*$/, '文件在一个字符的中间结束：它被截断了，或者不是 UTF-8。'],
+  [/^this file has no header with the columns.*$/, '文件没有包含“key”和“value”两列的表头，请在第一行加上。'],
+  [/^two columns in line (\d+) have the same meaning.*$/, (line) => `第 ${line} 行有两列含义相同，请删去其中一列。`],
+  [/^line (\d+) is longer than 16 MB$/, (line) => `第 ${line} 行超过 16 MB。`],
+  [/^the row at line (\d+) is longer than 2 MB.*$/, (line) => `从第 ${line} 行开始的记录超过 2 MB，可能缺少结束的引号。`],
+  [/^its field "(.*)" is missing, wrong or unknown$/, (name) => `字段“${name}”缺失、有误或未知`],
+  [/^its value does not have the form of a (\w+)$/, (type) => `值不符合 ${type} 的格式`],
+  [/^its type is unknown$/, '类型未知'],
+  [/^its value has no elements$/, '值中没有元素'],
+  [/^a part of its value is missing in the file$/, '文件中缺少它的部分值'],
+  [/^it is not one JSON object$/, '这一行不是一个 JSON 对象'],
+  [/^it is cut off$/, '这一行被截断了'],
+  [/^its quotes do not match, so nothing was read up to line (\d+)$/, (line) => `引号不匹配，直到第 ${line} 行的内容都没有读取`],
+  [/^it has no key$/, '没有键名'],
+  [/^it has more cells than the header.*$/, '单元格比表头多（含分隔符的值需要加引号）'],
+  [/^it has no cell for the value$/, '没有值的单元格'],
+  [/^the export left out its value, which was too large$/, '它的值太大，导出时被省略了'],
+  [/^only a string can have a value that is not JSON$/, '除 string 外，其他类型的值必须是 JSON'],
+  [/^its ttl is not a whole number of seconds above 0$/, 'ttl 不是大于 0 的整数秒'],
+]
+
+export const BULK: readonly Rule[] = [...OF_JOBS, ...OF_KEYS, ...OF_FILES]

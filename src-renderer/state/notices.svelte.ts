@@ -2,8 +2,8 @@ import type { ErrorCode } from '../../src-main/contract/errors.ts'
 
 export type Notice = { readonly id: number; readonly message: string } & (
   | { readonly tone: 'bad'; readonly code: ErrorCode }
-  /** Good news, with a title in the user's language. */
-  | { readonly tone: 'ok'; readonly title: string }
+  /** News with a title in the user's language. */
+  | { readonly tone: 'ok' | 'warn'; readonly title: string }
 )
 
 const SHOWN_MS = 9_000
@@ -18,8 +18,8 @@ export class Notices {
     this.#show({ id: this.#nextId++, tone: 'bad', code: failure.code, message: failure.message })
   }
 
-  tell(title: string, message: string): void {
-    this.#show({ id: this.#nextId++, tone: 'ok', title, message })
+  tell(title: string, message: string, tone: 'ok' | 'warn' = 'ok'): void {
+    this.#show({ id: this.#nextId++, tone, title, message })
   }
 
   #show(notice: Notice): void {

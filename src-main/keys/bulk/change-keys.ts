@@ -1,0 +1,78 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
+import type { KeyFilter } from '../walk/walk-data.ts'
+import { type Command, type Delivery, undone } from './courier.ts'
+import type { Job } from './job.ts'
+import type { Result } from './trouble.ts'
+
+/** Looks and acts in one step, for a client may replace a key after the scan has seen its type and expiry. ARGV: type, expiry, command, its argument. */
+const IF_IT_MATCHES = `local ttl = redis.call('PTTL', KEYS[1])
+if ttl == -2 then return 0 end
+if ARGV[1] ~= '' and redis.call('TYPE', KEYS[1]).ok ~= ARGV[1] then return -1 end
+if ARGV[2] ~= '' and ((ARGV[2] == 'never') ~= (ttl == -1) or ttl > (tonumber(ARGV[2]) or math.huge) * 1000) then return -1 end
+return redis.call(ARGV[3], KEYS[1], unpack(ARGV, 4))`
+const NO_SCRIPTS = /^(?:NOPERM|ERR unknown command).*\beval\b/i
+const NO_UNLINK = /^(?:NOPERM|ERR unknown command).*\bunlink\b|^ERR.*Unknown \w+ command called from|^ERR.*can't run this command|^ERR.*ACL failure in script.*\bunlink\b/i
+
+export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
+  const change = new Change(job, filter, ['UNLINK'])
+  const scanned = await job.scan(filter, (keys) => change.apply(keys))
+  if (job.isHalted()) return
+  const checked = await job.check(filter, scanned)
+  job.remarkOnMoves(checked)
+  if (checked.shards.some(({ foundCount }) => foundCount > 0)) job.remark({ text: 'A last scan found keys that still match.', isGap: true })
+}
+
+/** @param seconds undefined removes the expiry */
+export async function expireKeys(job: Job, filter: KeyFilter, seconds: number | undefined): Promise<void> {
+  const change = new Change(job, filter, seconds === undefined ? ['PERSIST'] : ['EXPIRE', String(seconds)])
+  job.remarkOnMoves(await job.scan(filter, (keys) => change.apply(keys)))
+  await job.remarkOnShakenNodes()
+}
+
+/** One command for each key. A key that comes again gets it again, since a replica that took over may have missed the first. */
+class Change {
+  readonly #job: Job
+  readonly #filter: KeyFilter
+  #words: Command
+  #usesScript: boolean
+
+  constructor(job: Job, filter: KeyFilter, words: Command) {
+    this.#job = job
+    this.#filter = filter
+    this.#words = words
+    this.#usesScript = filter.type !== undefined || filter.expiry !== undefined
+  }
+
+  async apply(keys: readonly Bytes[]): Promise<void> {
+    const { writer, ledger } = this.#job
+    const [usedScript, usedUnlink] = [this.#usesScript, this.#words[0] === 'UNLINK']
+    const deliveries = await writer.deliver(keys.map((key) => ({ key, commands: [this.#commandFor(key)] })))
+    const again = keys.filter((key, index) => {
+      const delivery = deliveries[index]!
+      if (usedScript && NO_SCRIPTS.test(delivery.failure ?? '')) this.#doWithoutScript()
+      else if (usedUnlink && NO_UNLINK.test(delivery.failure ?? '')) this.#words = ['DEL']
+      else return void ledger.record(key, writer.labelOf(delivery.at), this.#resultOf(delivery))
+      return true
+    })
+    if (again.length > 0 && !this.#job.isHalted()) await this.apply(again)
+  }
+
+  #commandFor(key: Bytes): Command {
+    const { type = '', expiry = '' } = this.#filter
+    return this.#usesScript ? ['EVAL', IF_IT_MATCHES, '1', key, type, String(expiry), ...this.#words] : [this.#words[0]!, key, ...this.#words.slice(1)]
+  }
+
+  #doWithoutScript(): void {
+    this.#usesScript = false
+    this.#job.remark({ text: 'Scripts are not allowed here, so type and expiry were looked at a moment before each key was changed.', isGap: false })
+  }
+
+  #resultOf(delivery: Delivery): Result {
+    const answer = replyBytes(delivery.replies[0])
+    if (answer === '1') return { outcome: 'done' }
+    if (answer === '0') return this.#words[0] === 'PERSIST' ? undone(delivery, 'it has no expiry, or is gone') : { outcome: 'gone' }
+    if (answer === '-1') return undone(delivery, 'it has changed and no longer matches')
+    return undone({ ...delivery, failure: delivery.failure ?? 'the reply makes no sense' })
+  }
+}

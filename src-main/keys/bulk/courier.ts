@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Bytes } from '../../engine/bytes.ts'
+import type { RespValue } from '../../engine/resp/reply-value.ts'
+import { formatAddress, sameAddress } from '../../explorer/address.ts'
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { displayText } from '../../explorer/display-text.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeConnection } from '../../explorer/node-connection.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+import type { Result } from './trouble.ts'
+
+export type Command = readonly Bytes[]
+
+/** Commands for one slot, which are sent again together if the node is in passing trouble. */
+export interface Errand {
+  readonly key: Bytes
+  readonly commands: readonly Command[]
+  /** For commands that would do harm if they ran twice. */
+  readonly isOnce?: boolean
+}
+
+export interface Delivery {
+  readonly replies: readonly RespValue[]
+  /** The first error among the replies. */
+  readonly failure: string | undefined
+  /** This try or an earlier one was not answered, so it may have run. */
+  readonly wasLost: boolean
+  readonly at: NodeAddress | undefined
+  readonly isAsked: boolean
+}
+
+const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
+/** A failover takes less with the usual node timeout. Without replicas there is none to wait for. */
+const PATIENCE_MS = { withReplicas: 25_000, without: 3000 }
+const RETRY_MS = 300
+const MOST_REASON_CHARS = 300
+
+export function reasonOf(message: Bytes): string {
+  return displayText(message, MOST_REASON_CHARS).text
+}
+
+/** A write that was not done. If a try went unanswered, nobody knows whether that one did it. */
+export function undone({ failure, wasLost, at }: Delivery, whySkipped?: string): Result {
+  if (wasLost) return { outcome: 'unknown', reason: failure ?? 'the first try was not answered, and the second found nothing to do', at }
+  return { outcome: failure === undefined ? 'skipped' : 'failed', reason: failure ?? whySkipped, at }
+}
+
+/** Takes the commands of a job to their nodes, and waits out failovers and moves of slots. */
+export class Courier {
+  readonly reach: Reach
+  readonly speed: ScanSpeed
+  readonly isHalted: () => boolean
+  /** By shard. It holds across batches, or each of them would wait anew for a node that stays down. */
+  readonly #giveUpAtMs = new Map<string | undefined, number>()
+  /** The connection over which each node first answered. */
+  readonly #answered = new Map<string, { readonly node: NodeLabel; readonly connection: Promise<NodeConnection | undefined> }>()
+  readonly #labels = new WeakMap<NodeAddress, NodeLabel>()
+
+  constructor(reach: Reach, speed: ScanSpeed, isHalted: () => boolean) {
+    this.reach = reach
+    this.speed = speed
+    this.isHalted = isHalted
+  }
+
+  labelOf(at: NodeAddress | undefined): NodeLabel | undefined {
+    if (at !== undefined && !this.#labels.has(at)) this.#labels.set(at, this.reach.labelAt(at))
+    return at && this.#labels.get(at)
+  }
+
+  /** Tries each errand at least once, also in a job that is being stopped. Never rejects. */
+  async deliver(errands: readonly Errand[]): Promise<Delivery[]> {
+    const deliveries: Delivery[] = []
+    let open = errands.map((_, index) => index)
+    while (open.length > 0) {
+      const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((args) => ({ key: errands[index]!.key, args }))), { speed: this.speed })
+      let next = 0
+      const troubled = open.filter((index) => {
+        const own = routed.slice(next, (next += errands[index]!.commands.length))
+        deliveries[index] = deliveryOf(own, deliveries[index])
+        return own.some(mayPass) && errands[index]!.isOnce !== true
+      })
+      const shardOf = (index: number): string | undefined => this.labelOf(deliveries[index]!.at)?.shard
+      this.#note(routed, new Set(troubled.map(shardOf)))
+      open = troubled.filter((index) => performance.now() < this.#giveUpAtMs.get(shardOf(index))!)
+      if (open.length === 0 || this.isHalted()) break
+      this.reach.lookAgain()
+      await sleep(RETRY_MS)
+    }
+    return deliveries
+  }
+
+  /** The nodes that have answered and then failed or lost their role. What they confirmed may be lost. */
+  async shakenNodes(): Promise<NodeLabel[]> {
+    await this.reach.lookNow()
+    const shaken = await Promise.all([...this.#answered.values()].map(async ({ node, connection }) => {
+      const isPrimary = this.reach.nodes.some((each) => sameAddress(each, node) && each.role === 'primary')
+      return isPrimary && (await unlessLost((await connection)?.send(['PING']))) !== undefined ? [] : [node]
+    }))
+    return shaken.flat()
+  }
+
+  #note(routed: readonly Routed[], troubledShards: ReadonlySet<string | undefined>): void {
+    for (const at of new Set(routed.filter(({ reply }) => reply.type !== 'error').map((each) => each.at!))) {
+      const node = this.labelOf(at)!
+      if (!troubledShards.has(node.shard)) this.#giveUpAtMs.delete(node.shard)
+      if (!this.#answered.has(formatAddress(at))) this.#answered.set(formatAddress(at), { node, connection: unlessLost(this.reach.sharedTo(at)) })
+    }
+    for (const shard of troubledShards) {
+      if (!this.#giveUpAtMs.has(shard)) this.#giveUpAtMs.set(shard, performance.now() + PATIENCE_MS[this.reach.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'])
+    }
+  }
+}
+
+function mayPass({ fate, reply }: Routed): boolean {
+  return fate !== 'answered' || (reply.type === 'error' && PASSING.test(reply.message))
+}
+
+function deliveryOf(own: readonly Routed[], before: Delivery | undefined): Delivery {
+  const { reply, at, isAsked } = own.find((each) => each.reply.type === 'error') ?? own.at(-1)!
+  const wasLost = before?.wasLost === true || own.some(({ fate }) => fate === 'lost')
+  return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, wasLost, at, isAsked }
+}
+
+async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {
+  try {
+    return await step
+  } catch (error) {
+    if (error instanceof ConnectFailure) return undefined
+    throw error
+  }
+}

@@ -1,0 +1,165 @@
+import { randomUUID } from 'node:crypto'
+import { sameAddress } from '../../explorer/address.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { KeyWalk, type KeyWalkOptions } from '../walk/key-walk.ts'
+import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
+import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
+import { Courier } from './courier.ts'
+import { Ledger } from './ledger.ts'
+import { BulkRefusal } from './trouble.ts'
+
+export interface JobOptions {
+  readonly connectionId: string
+  readonly connectionName: string
+  readonly order: BulkOrder
+  readonly speed: ScanSpeed
+  readonly source: Reach
+  /** Where the job writes; undefined for an export. */
+  readonly target: Reach | undefined
+  readonly targetName?: string | undefined
+}
+
+/** The job has waited for a failed shard once already. */
+const SECOND_PATIENCE_MS = 1000
+
+/** One run of an order: what all kinds of work share, and the verdict. */
+export class Job {
+  readonly jobId = randomUUID()
+  readonly options: JobOptions
+  readonly ledger = new Ledger()
+  readonly reader: Courier
+  readonly writer: Courier
+  /** How much of its file an import has read. */
+  fileShare = 0
+  saved: JobReport['saved']
+  readonly #startedAtMs = Date.now()
+  #endedAtMs: number | undefined
+  #remarks: Remark[] = []
+  #walk: KeyWalk | undefined
+  #lastWalk: WalkProgress | undefined
+  #isChecking = false
+  #isStopped = false
+
+  constructor(options: JobOptions) {
+    this.options = options
+    this.reader = new Courier(options.source, options.speed, () => this.isHalted())
+    this.writer = new Courier(options.target ?? options.source, options.speed, () => this.isHalted())
+  }
+
+  get isOver(): boolean {
+    return this.#endedAtMs !== undefined
+  }
+
+  /** Whether nothing so far stands against calling the job complete. */
+  get isFlawless(): boolean {
+    const { failed, unknown } = this.ledger.total
+    return !this.#isStopped && failed + unknown === 0 && !this.#remarks.some(({ isGap }) => isGap)
+  }
+
+  get report(): JobReport {
+    const { jobId, ledger, saved, options: { connectionId, connectionName, order, targetName } } = this
+    const walk = this.#walk?.progress ?? this.#lastWalk
+    const doneShare = walk === undefined ? this.fileShare : walk.shards.reduce((sum, shard) => sum + shard.doneShare, 0) / Math.max(1, walk.shards.length)
+    return {
+      jobId, connectionId, connectionName, order, targetName, state: this.#state, startedAtMs: this.#startedAtMs, endedAtMs: this.#endedAtMs, doneShare, total: ledger.total,
+      nodes: this.#nodes(walk), walk, remarks: this.#remarks, listedCount: ledger.listedCount, unlistedCount: ledger.unlistedCount, saved,
+    }
+  }
+
+  /** Rejects only for a fault of ours, which the report mentions too. */
+  async run(work: (job: Job) => Promise<void>): Promise<void> {
+    try {
+      await work(this)
+    } catch (error) {
+      this.remark({ text: error instanceof BulkRefusal ? error.message : 'something went wrong inside Slotscope; see its log', isGap: true })
+      if (!(error instanceof BulkRefusal)) throw error
+    } finally {
+      if (this.ledger.hasForgotten) this.remark({ text: 'There were too many keys to remember them all, so a key that the scan gave twice may be counted twice.', isGap: false })
+      this.ledger.close()
+      this.#endedAtMs = Date.now()
+    }
+  }
+
+  /** Commands that are on their way still get their answers and are counted. */
+  stop(why?: string): void {
+    if (this.isOver || this.#isStopped) return
+    this.#isStopped = true
+    if (why !== undefined) this.remark({ text: why, isGap: true })
+    this.#walk?.stop()
+  }
+
+  isHalted(): boolean {
+    if (this.options.target?.isReadOnly === true) this.stop('The connection was made read-only.')
+    return this.#isStopped
+  }
+
+  remark(remark: Remark): void {
+    if (!this.#remarks.some(({ text, node }) => text === remark.text && node?.nodeId === remark.node?.nodeId)) this.#remarks = [...this.#remarks, remark]
+  }
+
+  /** Hands over all matching keys. A scan can miss keys whose slots move, so it is then made a second time. @returns the last scan */
+  async scan(filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<WalkProgress> {
+    // The picture may be from before the last move or failover.
+    await this.options.source.lookNow()
+    const first = await this.#walkOnce({ filter, onKeys })
+    const last = first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done') ? await this.#walkOnce({ filter, onKeys }) : first
+    this.#remarkOnShards(last, 'This primary was not scanned to its end, so it may have more such keys.')
+    return last
+  }
+
+  /** Counts the keys that still match. */
+  async check(filter: KeyFilter, scanned: WalkProgress): Promise<WalkProgress> {
+    this.#isChecking = true
+    const hasFailed = scanned.shards.some(({ state }) => state === 'failed')
+    const checked = await this.#walkOnce({ filter, patienceMs: hasFailed ? SECOND_PATIENCE_MS : undefined, onKeys: (keys, node) => keys.forEach((key) => this.ledger.recordLeft(key, node)) })
+    const isNews = ({ node }: WalkProgress['shards'][number]): boolean => !scanned.shards.some((shard) => shard.node.nodeId === node.nodeId && shard.state === 'failed')
+    this.#remarkOnShards({ ...checked, shards: checked.shards.filter(isNews) }, 'This primary could not be checked afterwards, so deleted keys may come back with it or its replica.')
+    return checked
+  }
+
+  remarkOnMoves({ haveSlotsMoved }: WalkProgress): void {
+    if (haveSlotsMoved) this.remark({ text: 'Slots were moving, so the scan may have missed keys.', isGap: true })
+  }
+
+  /** A primary confirms a write before its replicas have it. */
+  async remarkOnShakenNodes(): Promise<void> {
+    if (this.isHalted()) return
+    for (const node of await this.writer.shakenNodes()) this.remark({ text: 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.', node, isGap: true })
+  }
+
+  async #walkOnce(options: Omit<KeyWalkOptions, 'speed'>): Promise<WalkProgress> {
+    const onKeys: KeyWalkOptions['onKeys'] = (keys, node) => (this.isHalted() ? undefined : options.onKeys(keys, node))
+    const walk = (this.#walk = new KeyWalk(this.options.source, { ...options, speed: this.options.speed, onKeys }))
+    if (this.isHalted()) walk.stop()
+    try {
+      await walk.run()
+      return walk.progress
+    } finally {
+      this.#lastWalk = walk.progress
+      this.#walk = undefined
+    }
+  }
+
+  #remarkOnShards({ shards, unservedSlotCount }: WalkProgress, ofFailed: string): void {
+    for (const { node, state, failure, restartCount } of shards) {
+      if (state === 'failed' || (state === 'stopped' && !this.#isStopped)) this.remark({ text: ofFailed, node, detail: failure, isGap: true })
+      else if (restartCount > 0) this.remark({ text: 'The scan of this shard began anew here, after a failover or a broken connection.', node, detail: failure, isGap: false })
+    }
+    if (unservedSlotCount > 0 || this.options.source.primaries.length === 0) this.remark({ text: 'Some slots have no primary, so nobody could be asked for their keys.', isGap: true })
+  }
+
+  get #state(): JobReport['state'] {
+    if (this.#isStopped) return this.isOver ? 'stopped' : 'stopping'
+    if (this.isOver) return this.isFlawless ? 'complete' : 'incomplete'
+    return this.#isChecking ? 'checking' : 'working'
+  }
+
+  #nodes(walk: WalkProgress | undefined): NodeTally[] {
+    for (const { node } of walk?.shards ?? []) this.ledger.rowOf(node)
+    const checked = this.#isChecking ? walk?.shards.filter(({ state }) => state === 'done') : undefined
+    const rows = this.ledger.rows.map(({ node, tally }) => ({ node, ...tally, leftCount: node && checked?.find((shard) => sameAddress(shard.node, node))?.foundCount }))
+    const order = ({ node }: NodeTally): string => (node?.shard ?? 'zzzz').padStart(4)
+    return rows.sort((a, b) => (order(a) < order(b) ? -1 : Number(order(a) > order(b))))
+  }
+}

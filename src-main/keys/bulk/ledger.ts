@@ -1,0 +1,148 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import { formatAddress } from '../../explorer/address.ts'
+import { exactText } from '../../explorer/exact-text.ts'
+import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Outcome, Problem, Tally } from './bulk-data.ts'
+import type { Result } from './trouble.ts'
+
+const OUTCOMES: readonly Outcome[] = ['done', 'gone', 'skipped', 'failed', 'unknown']
+const LIMITS = { memoryBytes: 128 * 1024 * 1024, failures: 50_000, others: 10_000 }
+/** About what a remembered key takes beside its name. */
+const ENTRY_BYTES = 64
+/** One large map would hold up the thread each time it grows. */
+const MAP_COUNT = 64
+const MOST_NAME_BYTES = 500
+const TAKEN = -1
+
+interface Row {
+  readonly index: number
+  readonly node: NodeLabel | undefined
+  readonly tally: Record<Outcome, number>
+}
+
+/** A problem whose key is still bytes. */
+export interface Entry extends Omit<Problem, 'key'> {
+  readonly key: Bytes | undefined
+}
+
+export function shownName(key: Bytes): string {
+  return key.length > MOST_NAME_BYTES ? `${exactText(key.slice(0, MOST_NAME_BYTES))}…` : exactText(key)
+}
+
+/** Counts what became of each key, node by node. A key that comes again, as with any SCAN or after a failover, is counted once. */
+export class Ledger {
+  /** Keys came that there was no room to remember, so some may be counted twice. */
+  hasForgotten = false
+  unlistedCount = 0
+  readonly #limits: typeof LIMITS
+  readonly #rows: Row[] = []
+  readonly #rowByAddress = new Map<string, Row>()
+  /** For each key, its row and its outcome in one number. */
+  readonly #known = Array.from({ length: MAP_COUNT }, () => new Map<Bytes, number>())
+  #knownBytes = 0
+  /** By key or line. They are apart so that many skipped keys don't crowd out a failure. */
+  readonly #failures = new Map<Bytes | number, Entry>()
+  readonly #others = new Map<Bytes | number, Entry>()
+  #listedBytes = 0
+
+  constructor(limits = LIMITS) {
+    this.#limits = limits
+  }
+
+  get rows(): readonly Row[] {
+    return this.#rows
+  }
+
+  get total(): Tally {
+    return Object.fromEntries(OUTCOMES.map((outcome) => [outcome, this.#rows.reduce((sum, { tally }) => sum + tally[outcome], 0)])) as Tally
+  }
+
+  get listedCount(): number {
+    return this.#failures.size + this.#others.size
+  }
+
+  /** Failures first. */
+  entries(from: number, count: number): Entry[] {
+    return [...this.#failures.values(), ...this.#others.values()].slice(from, from + count)
+  }
+
+  /** Gives a node its row, also if it turns out to have no such keys. */
+  rowOf(node: NodeLabel | undefined): Row {
+    const address = node === undefined ? '' : formatAddress(node)
+    if (!this.#rowByAddress.has(address)) {
+      this.#rows.push({ index: this.#rows.length, node, tally: { done: 0, gone: 0, skipped: 0, failed: 0, unknown: 0 } })
+      this.#rowByAddress.set(address, this.#rows.at(-1)!)
+    }
+    return this.#rowByAddress.get(address)!
+  }
+
+  has(key: Bytes): boolean {
+    return this.#mapOf(key).has(key)
+  }
+
+  /** For work that must not be done twice. @returns false if the key is being worked on, or needs no second try */
+  take(key: Bytes): boolean {
+    const code = this.#mapOf(key).get(key)
+    if (code === undefined) this.#remember(key, TAKEN)
+    return code === undefined || (code !== TAKEN && ['failed', 'unknown'].includes(outcomeOf(code)))
+  }
+
+  record(key: Bytes, node: NodeLabel | undefined, { outcome, reason = '' }: Result): void {
+    const code = this.#mapOf(key).get(key) ?? TAKEN
+    if (code !== TAKEN) {
+      const before = outcomeOf(code)
+      // A later failure says nothing about what an earlier command did.
+      if (before === 'done' || (before === 'unknown' && outcome !== 'done' && outcome !== 'gone')) return
+      this.#rows[Math.floor(code / OUTCOMES.length)]!.tally[before]--
+      if (before !== 'gone' && !this.#failures.delete(key) && !this.#others.delete(key)) this.unlistedCount--
+    }
+    const row = this.rowOf(node)
+    row.tally[outcome]++
+    this.#remember(key, row.index * OUTCOMES.length + OUTCOMES.indexOf(outcome))
+    if (outcome !== 'done' && outcome !== 'gone') this.#list(key, { outcome, key, line: undefined, node, reason })
+  }
+
+  /** Each line of a file counts, also if another has the same key. */
+  recordLine(line: number, key: Bytes | undefined, node: NodeLabel | undefined, { outcome, reason = '' }: Result): void {
+    this.rowOf(node).tally[outcome]++
+    if (outcome !== 'done' && outcome !== 'gone') this.#list(line, { outcome, key, line, node, reason })
+  }
+
+  /** Lists a key that still matches after a delete, unless it is listed with a better reason. */
+  recordLeft(key: Bytes, node: NodeLabel): void {
+    const code = this.#mapOf(key).get(key)
+    if (this.#failures.has(key) || this.#others.has(key) || (code !== undefined && !['done', 'gone'].includes(outcomeOf(code)))) return
+    const reason = code === undefined ? 'the scan did not meet it, so it may have been written since' : 'it was deleted but is there again: a client wrote it, or a replica that still had it took over'
+    this.#list(key, { outcome: 'left', key, line: undefined, node, reason })
+  }
+
+  /** Frees the names. The counts and the list stay. */
+  close(): void {
+    for (const map of this.#known) map.clear()
+  }
+
+  #mapOf(key: Bytes): Map<Bytes, number> {
+    return this.#known[keySlot(key) % MAP_COUNT]!
+  }
+
+  #remember(key: Bytes, code: number): void {
+    const map = this.#mapOf(key)
+    if (!map.has(key)) {
+      if (this.#knownBytes >= this.#limits.memoryBytes) return void (this.hasForgotten = true)
+      this.#knownBytes += key.length + ENTRY_BYTES
+    }
+    map.set(key, code)
+  }
+
+  #list(id: Bytes | number, entry: Entry): void {
+    const [list, most] = entry.outcome === 'failed' || entry.outcome === 'unknown' ? [this.#failures, this.#limits.failures] : [this.#others, this.#limits.others]
+    if (list.size >= most || this.#listedBytes >= this.#limits.memoryBytes / 8) return void this.unlistedCount++
+    this.#listedBytes += entry.key?.length ?? 0
+    list.set(id, entry)
+  }
+}
+
+function outcomeOf(code: number): Outcome {
+  return OUTCOMES[code % OUTCOMES.length]!
+}

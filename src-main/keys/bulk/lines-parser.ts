@@ -1,0 +1,98 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { FORMAT_NAME, FORMAT_VERSION } from './export-keys.ts'
+import { type FileItem, FLAWS, type ItemParser } from './file-item.ts'
+import type { Piece } from './piece.ts'
+import { MOST_LINE_CHARS, pieceOfJson } from './piece-json.ts'
+import { BulkRefusal, KeyTrouble } from './trouble.ts'
+
+const PARTS_MISSING = 'a part of its value is missing in the file'
+
+/** Reads JSON Lines. The parts of a key come in order; where one is missing, a bad line ends the key. */
+export class LinesParser implements ItemParser {
+  #rest = ''
+  #endedWithReturn = false
+  #line = 0
+  #keyCount = 0
+  #awaitsEnd = false
+  /** The key whose next part is due. */
+  #open: { readonly line: number; readonly last: Piece } | undefined
+  /** The key whose further parts are passed over, since it has been reported. */
+  #broken: Bytes | undefined
+
+  push(text: string, isLast: boolean): FileItem[] {
+    const lines = (this.#endedWithReturn ? text.replace(/^\n/, '') : text).split(/\r\n|\r|\n/)
+    this.#endedWithReturn = text.endsWith('\r')
+    lines[0] = this.#rest + lines[0]!
+    this.#rest = isLast ? '' : lines.pop()!
+    const items = lines.flatMap((line) => this.#itemsOf(line))
+    if (this.#rest.length > MOST_LINE_CHARS) throw new BulkRefusal(`line ${this.#line + 1} is longer than 16 MB`)
+    return isLast ? [...items, ...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])] : items
+  }
+
+  #itemsOf(text: string): FileItem[] {
+    const line = ++this.#line
+    if (/^[ \t\ufeff]*$/.test(text)) return []
+    try {
+      const data = objectIn(text.replace(/^\ufeff/, ''))
+      if (data['format'] === FORMAT_NAME) return this.#begin(data)
+      return data['end'] === true ? this.#end(data) : this.#take(pieceOfJson(data), line)
+    } catch (error) {
+      if (!(error instanceof KeyTrouble)) throw error
+      return [...this.#breakOpen(), { line, bad: error.message }]
+    }
+  }
+
+  #begin({ version }: Record<string, unknown>): FileItem[] {
+    if (version !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
+    const items = [...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])]
+    this.#awaitsEnd = true
+    this.#keyCount = 0
+    return items
+  }
+
+  #end({ keyCount, isComplete }: Record<string, unknown>): FileItem[] {
+    this.#awaitsEnd = false
+    return [...this.#breakOpen(), ...(isComplete === true ? [] : [{ flaw: FLAWS.incomplete }]), ...(keyCount === this.#keyCount ? [] : [{ flaw: FLAWS.miscounted }])]
+  }
+
+  #take(piece: Piece, line: number): FileItem[] {
+    const open = this.#open
+    if (open !== undefined && piece.key === open.last.key && piece.type === open.last.type && piece.part === open.last.part + 1) {
+      this.#open = piece.hasMore ? { line: open.line, last: piece } : undefined
+      return [{ line: open.line, piece }]
+    }
+    const ended = this.#breakOpen()
+    if (piece.part > 1) {
+      const isTold = this.#broken === piece.key
+      this.#broken = piece.key
+      return isTold ? ended : [...ended, { line, key: piece.key, bad: PARTS_MISSING }]
+    }
+    this.#keyCount++
+    this.#broken = undefined
+    if (piece.hasMore) this.#open = { line, last: piece }
+    return [...ended, { line, piece }]
+  }
+
+  #breakOpen(): FileItem[] {
+    const open = this.#open
+    if (open === undefined) return []
+    this.#open = undefined
+    this.#broken = open.last.key
+    return [{ line: open.line, key: open.last.key, bad: PARTS_MISSING }]
+  }
+}
+
+export function jsonIn(text: string, trouble: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    throw new KeyTrouble(trouble)
+  }
+}
+
+function objectIn(text: string): Record<string, unknown> {
+  const trouble = 'it is not one JSON object'
+  const data = jsonIn(text, trouble)
+  if (typeof data !== 'object' || data === null || Array.isArray(data)) throw new KeyTrouble(trouble)
+  return data as Record<string, unknown>
+}

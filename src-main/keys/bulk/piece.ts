@@ -1,0 +1,52 @@
+import type { Bytes } from '../../engine/bytes.ts'
+
+export type Field = readonly [name: Bytes, value: Bytes, expiresAtMs?: number]
+export type StreamEntry = readonly [id: string, fieldsAndValues: readonly Bytes[]]
+
+export interface StreamGroup {
+  readonly name: Bytes
+  readonly lastId: string
+  readonly entriesRead?: string | undefined
+  readonly consumers: readonly Bytes[]
+  readonly pending: readonly (readonly [id: string, consumer: Bytes, deliveredAtMs: number, deliveryCount: number])[]
+}
+
+/** What a stream has beside its entries. Servers know the two counters from Redis 7 on. */
+export interface StreamState {
+  readonly lastId: string
+  readonly entriesAdded?: string | undefined
+  readonly maxDeletedId?: string | undefined
+  readonly groups: readonly StreamGroup[]
+}
+
+/** All but `dump` can be written to any kind and version of server. */
+export type Value =
+  | { readonly form: 'string' | 'dump'; readonly bytes: Bytes }
+  | { readonly form: 'list' | 'set'; readonly members: readonly Bytes[] }
+  | { readonly form: 'hash'; readonly fields: readonly Field[] }
+  | { readonly form: 'zset'; readonly scored: readonly (readonly [member: Bytes, score: string])[] }
+  | { readonly form: 'stream'; readonly entries: readonly StreamEntry[]; readonly state?: StreamState | undefined }
+
+/** A key with its value, or with a part of a large one. */
+export interface Piece {
+  readonly key: Bytes
+  /** As TYPE answers. */
+  readonly type: string
+  readonly value: Value
+  /** By this machine's clock, so that the clocks of servers don't matter. */
+  readonly expiresAtMs: number | undefined
+  /** Counts from 1. */
+  readonly part: number
+  readonly hasMore: boolean
+}
+
+/** About the size of a part, and of all that is asked of a node at once. */
+export const PIECE_BYTES = 256 * 1024
+
+export function isWhole({ part, hasMore }: Piece): boolean {
+  return part === 1 && !hasMore
+}
+
+export function pairsOf(flat: readonly Bytes[]): [Bytes, Bytes][] {
+  return Array.from({ length: flat.length >> 1 }, (_, index) => [flat[2 * index]!, flat[2 * index + 1]!])
+}

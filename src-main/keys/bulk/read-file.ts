@@ -1,0 +1,39 @@
+import { encodingOfFile } from '../../explorer/user-text.ts'
+import type { FileItem, ItemParser } from './file-item.ts'
+import { LinesParser } from './lines-parser.ts'
+import { TableParser } from './table-parser.ts'
+import { BulkRefusal } from './trouble.ts'
+
+/** Workbooks, gzip, and the snapshots of servers. */
+const OTHER_FILES = /^(PK\x03\x04|\xd0\xcf\x11\xe0|\x1f\x8b|REDIS\d{4}|VALKEY\d{3})/
+
+/** Reads JSON Lines or a table, whichever the file is. The first chunk must hold its header. @throws BulkRefusal */
+export async function* itemsOfFile(chunks: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncGenerator<FileItem[]> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined
+  let parser: ItemParser | undefined
+  for await (const chunk of chunks) {
+    if (decoder === undefined && OTHER_FILES.test(chunk.toString('latin1', 0, 9))) throw new BulkRefusal('this is a workbook, an archive or a snapshot; only CSV and JSON Lines can be imported')
+    decoder ??= new TextDecoder(encodingOfFile(chunk), { fatal: true })
+    const text = decoded(decoder, chunk)
+    parser ??= /^[ \t\r\n]*\{[ \t]*"/.test(text) ? new LinesParser() : new TableParser(text)
+    yield parser.push(text, false)
+  }
+  if (decoder === undefined || parser === undefined) throw new BulkRefusal('this file is empty')
+  yield parser.push(lastOf(decoder), true)
+}
+
+function decoded(decoder: InstanceType<typeof TextDecoder>, chunk: Buffer): string {
+  try {
+    return decoder.decode(chunk, { stream: true })
+  } catch {
+    throw new BulkRefusal('this file is neither in UTF-8 nor in UTF-16; save it as UTF-8 (spreadsheets call that "CSV UTF-8") and choose it again')
+  }
+}
+
+function lastOf(decoder: InstanceType<typeof TextDecoder>): string {
+  try {
+    return decoder.decode()
+  } catch {
+    throw new BulkRefusal('this file ends in the middle of a character: it is cut off, or not in UTF-8')
+  }
+}

@@ -1,0 +1,57 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import type { Command } from './courier.ts'
+import { type Field, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
+import { KeyTrouble } from './trouble.ts'
+
+/** Sends one command about the key that is being read. @throws KeyTrouble for an error */
+export type Ask = (command: Command) => Promise<RespValue>
+
+export const FIRST_COUNT = 16
+const MOST_COUNT = 2000
+
+export function itemsIn(reply: RespValue | undefined): readonly RespValue[] {
+  return replyItems(reply) ?? senseless()
+}
+
+export function bytesIn(reply: RespValue | undefined): Bytes {
+  return replyBytes(reply) ?? senseless()
+}
+
+export function listIn(reply: RespValue | undefined): Bytes[] {
+  return itemsIn(reply).map(bytesIn)
+}
+
+export function collectionOf(type: string, flat: readonly Bytes[]): Value {
+  if (type === 'hash') return { form: 'hash', fields: pairsOf(flat) }
+  return type === 'zset' ? { form: 'zset', scored: pairsOf(flat) } : { form: type === 'set' ? 'set' : 'list', members: flat }
+}
+
+export function expiryIn(pttl: RespValue | undefined): number | undefined {
+  const ttlMs = Number(bytesIn(pttl))
+  return ttlMs < 0 ? undefined : Date.now() + ttlMs
+}
+
+/** Fields of a hash can expire from Redis 7.4 and Valkey 9 on. */
+export function fieldExpiryCommand(key: Bytes, fields: readonly Field[]): Command {
+  return ['HPTTL', key, 'FIELDS', String(fields.length), ...fields.map(([name]) => name)]
+}
+
+export function withFieldExpiries(fields: readonly Field[], hpttl: RespValue | undefined): Value {
+  const expiries = itemsIn(hpttl).map(expiryIn)
+  return { form: 'hash', fields: fields.map(([name, value], index) => (expiries[index] === undefined ? [name, value] : [name, value, expiries[index]])) }
+}
+
+export function isUnknownCommand(failure: string | undefined): boolean {
+  return failure?.startsWith('ERR unknown command') === true
+}
+
+/** How many elements to ask for next, so that they make about one piece. */
+export function nextCount(count: number, got: readonly Bytes[]): number {
+  const sizeBytes = got.reduce((sum, { length }) => sum + length, 1)
+  return Math.max(1, Math.min(MOST_COUNT, 4 * count, Math.floor((count * PIECE_BYTES) / sizeBytes)))
+}
+
+function senseless(): never {
+  throw new KeyTrouble('the reply makes no sense')
+}

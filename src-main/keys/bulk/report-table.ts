@@ -1,0 +1,34 @@
+import { formatAddress } from '../../explorer/address.ts'
+import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../explorer/csv-text.ts'
+import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Job } from './job.ts'
+
+const ROWS_AT_ONCE = 2000
+const CHARS_AT_ONCE = 500_000
+
+/** A part of a job's report as CSV: its verdict, its counts by node, then each problem. @returns also where the next part begins */
+export function reportTable(job: Job, from: number): { text: string; next: number | undefined } {
+  let text = from === 0 ? BYTE_ORDER_MARK + summaryOf(job).map(csvLine).join('') : ''
+  let next = from
+  for (const { outcome, node, key, line, reason } of job.ledger.entries(from, ROWS_AT_ONCE)) {
+    text += csvLine([outcome, addressOf(node), undefined, key === undefined ? undefined : { bytes: key }, line, reason])
+    next++
+    if (text.length > CHARS_AT_ONCE) break
+  }
+  return { text, next: next < job.ledger.listedCount ? next : undefined }
+}
+
+function summaryOf({ report: { state, order, nodes, remarks, unlistedCount } }: Job): Cell[][] {
+  const said = (what: string, node: NodeLabel | undefined, count: number | undefined, reason?: string): Cell[] => [what, addressOf(node), count, undefined, undefined, reason]
+  return [
+    ['what', 'node', 'count', 'key', 'line', 'reason'],
+    said('verdict', undefined, undefined, `${order.kind}: ${state}`),
+    ...remarks.map(({ text, node, detail }) => said('remark', node, undefined, detail === undefined ? text : `${text} ${detail}`)),
+    ...nodes.flatMap(({ node, leftCount, ...tally }) => Object.entries({ ...tally, left: leftCount }).flatMap(([what, count]) => (count === undefined ? [] : [said(`total ${what}`, node, count)]))),
+    ...(unlistedCount === 0 ? [] : [said('not listed', undefined, unlistedCount, 'the list holds 50,000 failures and 10,000 other keys')]),
+  ]
+}
+
+function addressOf(node: NodeLabel | undefined): Cell {
+  return node && formatAddress(node)
+}
