@@ -15,6 +15,7 @@ export interface FigureRound {
 
 export interface WatchedNode {
   readonly node: NodeLabel
+  /** 0 if it has no limit. */
   readonly maxBytes: number | undefined
   /** A built-in node tells the processor time of its whole process, in which other nodes and the app may run. */
   readonly sharesProcess: boolean

@@ -182,7 +182,7 @@ export class Sampler {
 
   #watched(node: NodeLabel): WatchedNode {
     const { now } = this.#states.get(formatAddress(node)) ?? {}
-    return { node, maxBytes: (now && amount(now, 'maxmemory')) || undefined, sharesProcess: now?.fields.get('server_name') === 'slotscope' }
+    return { node, maxBytes: now && amount(now, 'maxmemory'), sharesProcess: now?.fields.get('server_name') === 'slotscope' }
   }
 
   #silenceOf(node: NodeLabel): Silence | undefined {

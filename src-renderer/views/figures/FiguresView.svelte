@@ -6,6 +6,13 @@
   import MonitorPage from '../listening/MonitorPage.svelte'
   import PubSubPage from '../listening/PubSubPage.svelte'
   import MemoryPage from '../sizes/MemoryPage.svelte'
+  import BigCommandsPage from './BigCommandsPage.svelte'
+  import ChartsPage from './ChartsPage.svelte'
+  import ClientsPage from './ClientsPage.svelte'
+  import CommandsPage from './CommandsPage.svelte'
+  import DifferencesPage from './DifferencesPage.svelte'
+  import LatencyPage from './LatencyPage.svelte'
+  import SlowLogPage from './SlowLogPage.svelte'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const app = getApp()
@@ -20,7 +27,21 @@
 
 <PageSwitch label={app.messages.tabs.figures} pages={FIGURE_PAGES} names={app.messages.figures.pages} selected={figures.page} testId="figures-page" onselect={(page) => (figures.page = page)}>
   {#key connection.connectionId}
-    {#if figures.page === 'memory'}
+    {#if figures.page === 'charts'}
+      <ChartsPage {connection} />
+    {:else if figures.page === 'slow'}
+      <SlowLogPage {connection} />
+    {:else if figures.page === 'latency'}
+      <LatencyPage {connection} />
+    {:else if figures.page === 'clients'}
+      <ClientsPage {connection} />
+    {:else if figures.page === 'commands'}
+      <CommandsPage {connection} />
+    {:else if figures.page === 'big'}
+      <BigCommandsPage {connection} />
+    {:else if figures.page === 'differences'}
+      <DifferencesPage {connection} />
+    {:else if figures.page === 'memory'}
       <MemoryPage {connection} />
     {:else if figures.page === 'pubsub'}
       <PubSubPage {connection} />

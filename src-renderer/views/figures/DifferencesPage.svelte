@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Difference, Differences } from '../../../src-main/contract/figures.ts'
+  import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
+  import type { Column } from '../../model/figure-table.ts'
+  import { formatCount } from '../../model/quantities.ts'
+  import { getApp } from '../../state/app.svelte.ts'
+  import { cutText } from './columns.ts'
+  import Remark from './Remark.svelte'
+  import ReportPage from './ReportPage.svelte'
+
+  /** One value of something that differs. */
+  interface Row {
+    readonly difference: Difference
+    readonly value: string
+    /** Stands for a value that is secret or not there. */
+    readonly instead: string | undefined
+    readonly nodes: readonly NodeLabel[]
+  }
+
+  const { connection }: { connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.figures.differences)
+  let showsExpected = $state(false)
+  const columns = $derived<Column<Row>[]>([
+    { id: 'area', title: text.area, kind: 'words', of: ({ difference }) => text.areas[difference.area], isOfGroup: true },
+    { id: 'name', title: text.name, kind: 'exact', of: ({ difference }) => difference.name, isOfGroup: true, mark: ({ difference: { nature } }) => (nature === 'differs' ? undefined : text.natures[nature]) },
+    { id: 'value', title: text.value, kind: 'exact', of: ({ value }) => value, mark: ({ instead }) => instead },
+    { id: 'nodes', title: text.nodes, kind: 'nodes', of: ({ nodes }) => nodes },
+  ])
+
+  function rowsOf(difference: Difference, nodes: readonly NodeLabel[]): Row[] {
+    let secretCount = 0
+    return difference.groups.map(({ kind, text: value, places }) => ({
+      difference, value, nodes: places.map((place) => nodes[place]!), instead: kind === 'hidden' ? text.hidden(++secretCount) : kind === 'absent' ? text.absent : undefined,
+    }))
+  }
+
+  const read = (found: Differences) => ({
+    nodes: found.nodes,
+    rows: found.rows.filter(({ nature }) => showsExpected || nature === 'differs').flatMap((difference) => rowsOf(difference, found.nodes)),
+    cut: cutText([found], text.cut),
+    empty: found.comparedCount === 0 ? text.alone : found.rows.length > 0 ? text.emptyExpected : text.empty,
+  })
+</script>
+
+<ReportPage page="differences" ask={() => app.bridge.call('figures.differences', { connectionId: connection.connectionId })} {read} {columns} groupOf={({ difference }) => difference}>
+  {#snippet tools({ rows })}
+    {@const expectedCount = rows.filter(({ nature }) => nature !== 'differs').length}
+    {#if expectedCount > 0}<label class="check"><input type="checkbox" data-testid="figures-expected" bind:checked={showsExpected} />{text.showExpected(expectedCount)}</label>{/if}
+  {/snippet}
+  {#snippet remarks({ comparedCount })}
+    {#if comparedCount > 0}<Remark text={text.compared(formatCount(comparedCount))} />{/if}
+  {/snippet}
+</ReportPage>
