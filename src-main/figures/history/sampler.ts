@@ -73,8 +73,8 @@ export class Sampler {
     const answered = nodes.filter((node) => newest?.of(formatAddress(node)))
     const alerts = answered.flatMap((node) => {
       const { now, before } = this.#states.get(formatAddress(node)) ?? {}
-      const lags = [newest, rounds.at(-2)].map((round) => round?.of(formatAddress(node))?.lagBytes ?? 0)
-      return now === undefined ? [] : alertsOf(node, now, before, Math.min(...lags))
+      const [lag = 0, lagBefore = 0] = [newest, rounds.at(-2)].map((round) => round?.of(formatAddress(node))?.lagBytes)
+      return now === undefined ? [] : alertsOf(node, now, before, Math.min(lag, lagBefore))
     })
     return {
       answeredCount: answered.length,

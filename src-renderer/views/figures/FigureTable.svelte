@@ -13,13 +13,14 @@
     columns: readonly Column<R>[]
     rows: readonly R[]
     order: Order | undefined
+    onsort: (order: Order) => void
     /** Rows that follow each other with the same answer belong together. */
     groupOf?: ((row: R) => unknown) | undefined
     /** A control at the start of each row, and its heading. */
     lead?: Snippet<[R]>
     leadTitle?: string
   }
-  let { label, columns, rows, order = $bindable(), groupOf, lead, leadTitle }: Props = $props()
+  const { label, columns, rows, order, onsort, groupOf, lead, leadTitle }: Props = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.table)
   const PAGE_ROWS = 50
@@ -32,7 +33,7 @@
   const shown = $derived(sorted.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS))
 
   function sortBy({ id, kind }: Column<R>) {
-    order = { columnId: id, isFalling: order?.columnId === id ? !order.isFalling : kind === 'number' || kind === 'time' }
+    onsort({ columnId: id, isFalling: order?.columnId === id ? !order.isFalling : kind === 'number' || kind === 'time' })
     wantedPage = 0
   }
 

@@ -101,7 +101,7 @@
     {#if reading.cut}<Remark text={reading.cut} testId="figures-cut" />{/if}
     <div class="body">
       {#if rows.length > 0}
-        {#key `${filter} ${address}`}<FigureTable label={app.messages.figures.pages[page]} {columns} {rows} {groupOf} bind:order />{/key}
+        {#key `${filter} ${address}`}<FigureTable label={app.messages.figures.pages[page]} {columns} {rows} {groupOf} {order} onsort={(chosen) => (order = chosen)} />{/key}
       {:else}
         <EmptyState icon={reading.nodes.length === 0 ? 'alert' : 'list'} title={reading.nodes.length === 0 ? text.noAnswers : filter !== '' || reading.rows.length > 0 ? text.noMatch : reading.empty} />
       {/if}

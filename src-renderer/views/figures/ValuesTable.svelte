@@ -59,7 +59,7 @@
     <Icon name={app.figures.isSaving ? 'hourglass' : 'disk'} size={14} />{text.saveHistory}
   </button>
 </div>
-<FigureTable label={text.nodes} {columns} rows={rowsAt(charts.round, charts.listed)} leadTitle={text.drawn} bind:order>
+<FigureTable label={text.nodes} {columns} rows={rowsAt(charts.round, charts.listed)} leadTitle={text.drawn} {order} onsort={(chosen) => (order = chosen)}>
   {#snippet lead({ node })}
     {@const address = addressOf(node)}
     <input type="checkbox" aria-label={text.draw(address)} checked={!charts.hidden.has(address)} onchange={({ currentTarget }) => draw([address], currentTarget.checked)} />
