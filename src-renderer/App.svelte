@@ -17,10 +17,14 @@
   import Dock from './views/Dock.svelte'
   import ClockDialog from './views/faults/ClockDialog.svelte'
   import LinksDialog from './views/faults/LinksDialog.svelte'
+  import GlossaryDialog from './views/help/GlossaryDialog.svelte'
+  import ShortcutsDialog from './views/help/ShortcutsDialog.svelte'
   import Inspector from './views/inspector/Inspector.svelte'
   import CommandPalette from './views/palette/CommandPalette.svelte'
   import Rail from './views/rail/Rail.svelte'
   import StartDialog from './views/sandbox/StartDialog.svelte'
+  import SettingsDialog from './views/settings/SettingsDialog.svelte'
+  import TourCard from './views/tour/TourCard.svelte'
   import { allowFiles, takeFiles } from './views/connect/dropped-files.ts'
   import { runShortcut } from './views/palette/shortcuts.ts'
 
@@ -71,6 +75,7 @@
           {/if}
           <Dock />
         {/if}
+        {#if app.tour.step !== undefined}<TourCard step={app.tour.step} />{/if}
       </div>
       {#if inspectorBeside}
         <SplitHandle pane="inspector" label={text.resize(app.messages.inspector.label)} direction="column" sign={-1} />
@@ -105,6 +110,12 @@
   <ClockDialog asked={layout.askedFault} />
 {:else if layout.dialog === 'start'}
   <StartDialog onclose={() => (layout.dialog = undefined)} />
+{:else if layout.dialog === 'settings'}
+  <SettingsDialog />
+{:else if layout.dialog === 'shortcuts'}
+  <ShortcutsDialog />
+{:else if layout.dialog === 'glossary'}
+  <GlossaryDialog />
 {:else if layout.dialog === 'palette'}
   <CommandPalette onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'confirm' && layout.confirmation !== undefined}
@@ -138,6 +149,7 @@
   }
 
   .centre {
+    position: relative;
     flex-direction: column;
   }
 </style>

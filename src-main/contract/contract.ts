@@ -17,6 +17,7 @@ import { sizeSchemas, type SizeAnswers, type SizeEvents } from './sizes.ts'
 import { slotSchemas, type SlotAnswers } from './slots.ts'
 import { terminalSchemas, type TerminalAnswers, type TerminalEvents } from './terminal.ts'
 import { topologySchemas, type TopologyAnswers, type TopologyEvents } from './topology.ts'
+import { tourSchemas, type TourAnswers } from './tour.ts'
 import { traceSchemas, type TraceAnswers, type TraceEvents } from './traces.ts'
 import { tribSchemas, type TribAnswers, type TribEvents } from './trib.ts'
 import { valueSchemas, type ValueAnswers, type ValueEvents } from './values.ts'
@@ -49,11 +50,12 @@ export const callSchemas = {
   ...sizeSchemas,
   ...figureSchemas,
   ...listeningSchemas,
+  ...tourSchemas,
 } as const
 
 /** Answer types by call name. */
 export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers,
-  KeyAnswers, ValueAnswers, BulkAnswers, SizeAnswers, FigureAnswers, ListeningAnswers {}
+  KeyAnswers, ValueAnswers, BulkAnswers, SizeAnswers, FigureAnswers, ListeningAnswers, TourAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
 export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents,

@@ -20,22 +20,37 @@ const LINE: Item = { type: 'separator' }
  */
 export function menuTemplate(words: DesktopWords, actions: MenuActions, { isMac, isPackaged }: { readonly isMac: boolean; readonly isPackaged: boolean }): Item[] {
   return [
-    ...(isMac ? [appMenu(words)] : []),
+    ...(isMac ? [appMenu(words, actions)] : []),
     fileMenu(words, actions, isMac),
     { label: words.edit, submenu: editItems(words) },
-    viewMenu(words, isPackaged),
+    viewMenu(words, actions, isPackaged),
     { label: words.window, role: 'window', submenu: [{ role: 'minimize', label: words.minimize }, ...(isMac ? [{ role: 'zoom', label: words.zoom }, LINE, { role: 'front', label: words.front }] as Item[] : [])] },
-    {
-      label: words.help,
-      role: 'help',
-      submenu: [{ label: words.specification, click: () => actions.openInBrowser(SPECIFICATION_URL) }, ...(isMac ? [] : [LINE, { role: 'about', label: words.about }] as Item[])],
-    },
+    helpMenu(words, actions, isMac),
   ]
 }
 
-function appMenu(words: DesktopWords): Item {
+function helpMenu(words: DesktopWords, actions: MenuActions, isMac: boolean): Item {
+  return {
+    label: words.help,
+    role: 'help',
+    submenu: [
+      { label: words.tour, click: () => actions.request({ kind: 'tour' }) },
+      { label: words.shortcuts, accelerator: 'CmdOrCtrl+/', click: () => actions.request({ kind: 'shortcuts' }) },
+      { label: words.glossary, click: () => actions.request({ kind: 'glossary' }) },
+      { label: words.specification, click: () => actions.openInBrowser(SPECIFICATION_URL) },
+      ...(isMac ? [] : [LINE, { role: 'about', label: words.about }] as Item[]),
+    ],
+  }
+}
+
+function settingsItem(words: DesktopWords, actions: MenuActions): Item {
+  return { label: words.settings, accelerator: 'CmdOrCtrl+,', click: () => actions.request({ kind: 'settings' }) }
+}
+
+function appMenu(words: DesktopWords, actions: MenuActions): Item {
   const items: Item[] = [
     { role: 'about', label: words.about }, LINE,
+    settingsItem(words, actions), LINE,
     { role: 'services', label: words.services }, LINE,
     { role: 'hide', label: words.hide }, { role: 'hideOthers', label: words.hideOthers }, { role: 'unhide', label: words.unhide }, LINE,
     { role: 'quit', label: words.quit },
@@ -53,6 +68,7 @@ function fileMenu(words: DesktopWords, actions: MenuActions, isMac: boolean): It
       requesting(words.startSandbox, 'start-sandbox'),
       requesting(words.connect, 'connect'),
       requesting(words.exchange, 'exchange'), LINE,
+      ...(isMac ? [] : [settingsItem(words, actions), LINE]),
       // In text fields and terminals Ctrl+W deletes a word, and must not close a window by mistake.
       { role: 'close', label: words.close, accelerator: isMac ? 'Cmd+W' : 'Ctrl+Shift+W' },
       ...(isMac ? [] : [{ role: 'quit', label: words.quit }] as Item[]),
@@ -60,10 +76,11 @@ function fileMenu(words: DesktopWords, actions: MenuActions, isMac: boolean): It
   }
 }
 
-function viewMenu(words: DesktopWords, isPackaged: boolean): Item {
+function viewMenu(words: DesktopWords, actions: MenuActions, isPackaged: boolean): Item {
   return {
     label: words.view,
     submenu: [
+      { label: words.home, accelerator: 'CmdOrCtrl+Shift+H', click: () => actions.request({ kind: 'home' }) }, LINE,
       { role: 'reload', label: words.reload }, LINE,
       { role: 'resetZoom', label: words.actualSize },
       { role: 'zoomIn', label: words.zoomIn },

@@ -33,6 +33,7 @@ import { slotCalls } from './slot.ts'
 import { slotLoadCalls } from './slots.ts'
 import { terminalCalls, Terminals, type TerminalMeans } from './terminal.ts'
 import { topologyCalls } from './topology.ts'
+import { tourCalls } from './tour.ts'
 import { traceCalls } from './trace.ts'
 import { tribCalls } from './trib.ts'
 import { valueCalls } from './values.ts'
@@ -120,7 +121,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
 }
 
 function dataCalls(grounds: Grounds, bulk: BulkJobs) {
-  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(bulk), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds) }
+  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(bulk), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds), ...tourCalls(grounds) }
 }
 
 async function closeAll({ connections, sandboxes, terminals, changes, bulk }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {

@@ -85,6 +85,7 @@ export const en = {
     language: 'Language: English. Switch to 中文',
     languageShort: 'EN',
     palette: 'Search commands',
+    paletteShort: 'Commands',
     inspector: 'Inspector',
     dock: 'Bottom panel',
   },
@@ -171,7 +172,7 @@ export const en = {
     NO_AUTH: 'Enter the user and password.',
     PORT_IN_USE: 'Choose another first port. Each node also uses its port + 10000.',
   },
-  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy', drills: 'Drills', keys: 'Keys', figures: 'Figures' },
+  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy', drills: 'Drills', keys: 'Keys', figures: 'Figures', home: 'Home' },
   topology: {
     label: 'Cluster topology',
     graph: 'Graph',

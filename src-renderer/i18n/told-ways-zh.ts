@@ -8,6 +8,7 @@ export const WAYS: readonly Rule[] = [
   [/^The proxy's certificate or key cannot be used: (.*)\.$/, (why) => `代理的证书或私钥无法使用：${why}。`],
   [/^this connection has a proxy already$/, '此连接已经有一个代理'],
   [/^this connection has no proxy$/, '此连接没有代理'],
+  [/^sample keys go only into sandboxes$/, '示例键只能写入沙箱'],
   [/^this cluster has no keys$/, '这个集群没有键'],
   [/^there are no keys in this text$/, '这段文本中没有键'],
   [/^The name may have up to 40 /, '名称最多 40 个字符，只能包含小写字母、数字和连字符，并且必须以字母开头。'],

@@ -83,6 +83,7 @@ export const zhCN: Messages = {
     language: '语言：中文。切换到 English',
     languageShort: '中',
     palette: '搜索命令',
+    paletteShort: '搜索命令',
     inspector: '详情面板',
     dock: '底部面板',
   },
@@ -169,7 +170,7 @@ export const zhCN: Messages = {
     NO_AUTH: '请填写用户和密码。',
     PORT_IN_USE: '请换一个起始端口。每个节点还会占用“端口 + 10000”。',
   },
-  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署', drills: '演练', keys: '键', figures: '指标' },
+  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署', drills: '演练', keys: '键', figures: '指标', home: '主页' },
   topology: {
     label: '集群拓扑',
     graph: '拓扑图',

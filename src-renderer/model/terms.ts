@@ -1,4 +1,4 @@
-import type { TermId } from './term-sources.ts'
+import { TERM_IDS, type TermId } from './term-sources.ts'
 
 export type { TermId }
 
@@ -44,4 +44,13 @@ export function partsOf(text: string): TextPart[] {
     end = index + word.length + mark.length
   }
   return [...parts, { text: text.slice(end) }].filter((part) => part.text !== '')
+}
+
+/** The terms that have all words of a query: first those that are called so, then those whose explanation has them. */
+export function termsMatching(query: string, terms: Readonly<Record<TermId, { readonly name: string; readonly meaning: readonly string[] }>>): TermId[] {
+  const words = query.toLowerCase().split(/\s+/)
+  const hasAll = (...texts: string[]): boolean => words.every((word) => texts.some((text) => text.toLowerCase().includes(word)))
+  const exact = TERM_IDS.filter((id) => id === words.join('-'))
+  const named = TERM_IDS.filter((id) => hasAll(id, terms[id].name))
+  return [...new Set([...exact, ...named, ...TERM_IDS.filter((id) => hasAll(terms[id].name, ...terms[id].meaning))])]
 }

@@ -1,5 +1,6 @@
 import type { AppRequest } from '../../src-main/contract/app.ts'
 import type { App } from './app.svelte.ts'
+import { startTour } from './tour-actions.ts'
 
 /** Does what the desktop around the page asks for: its menu, links and files that were opened with the app. */
 export function runRequest(request: AppRequest, app: App): void {
@@ -15,6 +16,15 @@ export function runRequest(request: AppRequest, app: App): void {
     case 'new-terminal':
       // Without a cluster there is nothing to talk to, and the page says how to get one.
       return connections.selected === undefined ? layout.showDock('terminal') : app.openTerminal(connections.selected)
+    case 'home':
+      layout.view = 'home'
+      return
+    case 'tour':
+      return void startTour(app)
+    case 'settings':
+    case 'shortcuts':
+    case 'glossary':
+      return layout.openSheet(request.kind)
     case 'open-address':
       return layout.openConnect({ address: request.address })
     case 'remember':

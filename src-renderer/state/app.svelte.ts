@@ -39,6 +39,7 @@ import { Terminals, type NodeTarget } from './terminals.svelte.ts'
 import { Theme } from './theme.svelte.ts'
 import { TimeLine } from './time-line.svelte.ts'
 import { Topologies } from './topologies.svelte.ts'
+import { Tour } from './tour.svelte.ts'
 import { TraceView } from './trace-view.svelte.ts'
 import { Traces } from './traces.svelte.ts'
 import { Trials } from './trials.svelte.ts'
@@ -92,6 +93,7 @@ export class App {
   readonly listening: Listening
   readonly settings = new Settings()
   readonly trials = new Trials()
+  readonly tour = new Tour()
   info = $state.raw<AppInfo | undefined>(undefined)
   link = $state<LinkStatus>('connecting')
   /** False until the first lists have arrived. Until then, an empty window does not mean that there is nothing to show. */
@@ -286,11 +288,17 @@ export class App {
     this.#returnTo(withNewIds(visit, Object.fromEntries(results.map(({ kept, result }) => [kept.connectionId, result.ok ? result.value : undefined]))))
     this.lastUse.visit = undefined
     this.goingOn = false
-    if (this.connections.selectedId !== undefined) await this.showConnection(this.connections.selectedId)
+    if (this.connections.selectedId !== undefined) await this.#select(this.connections.selectedId)
+  }
+
+  /** Goes to a connection that the user has asked for. Home shows all of them, so it gives way. */
+  showConnection(connectionId: string): Promise<void> {
+    if (this.layout.view === 'home') this.layout.view = 'topology'
+    return this.#select(connectionId)
   }
 
   /** Selects a connection, loads its topology and traces, and shows a terminal for it. */
-  async showConnection(connectionId: string): Promise<void> {
+  async #select(connectionId: string): Promise<void> {
     this.#shown = [...this.#shown, connectionId]
     if (this.connections.selectedId !== connectionId) this.selection.clear()
     this.connections.select(connectionId)
@@ -383,13 +391,13 @@ export class App {
       void this.topologies.load(connectionId)
       void this.changes.load(connectionId)
     }
-    if (selectedId !== undefined) await this.showConnection(selectedId)
+    if (selectedId !== undefined) await this.#select(selectedId)
   }
 
   /** Shows a connection that was opened elsewhere and became selected because there was no other. */
   #showFirstSelected(): void {
     const { selectedId } = this.connections
-    if (this.loaded && !this.goingOn && selectedId !== undefined && !this.#shown.includes(selectedId)) void this.showConnection(selectedId)
+    if (this.loaded && !this.goingOn && selectedId !== undefined && !this.#shown.includes(selectedId)) void this.#select(selectedId)
   }
 
   #dropTerminalsOfGone(): void {

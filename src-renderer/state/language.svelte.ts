@@ -9,15 +9,16 @@ const MESSAGES: Readonly<Record<LanguageTag, Messages>> = { en, 'zh-CN': zhCN }
 
 /** The current language: the one the user chose, or else the first of the browser's languages that we support. */
 export class Language {
-  tag = $state<LanguageTag>(recall('language', LANGUAGES) ?? languageOf(navigator.languages))
+  choice = $state<LanguageTag | 'system'>(recall('language', LANGUAGES) ?? 'system')
+  readonly tag: LanguageTag = $derived(this.choice === 'system' ? languageOf(navigator.languages) : this.choice)
 
   get messages(): Messages {
     return MESSAGES[this.tag]
   }
 
-  choose(tag: LanguageTag): void {
-    this.tag = tag
-    remember('language', tag)
+  choose(choice: LanguageTag | 'system'): void {
+    this.choice = choice
+    remember('language', choice)
   }
 
   toggle(): void {

@@ -3,7 +3,8 @@ import type { AskedFault } from '../model/action.ts'
 import type { Question } from './palette-command.ts'
 import { recall, recallNumber, remember } from './remembered.ts'
 
-export const VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills', 'keys', 'figures'] as const
+export const TAB_VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills', 'keys', 'figures'] as const
+export const VIEWS = [...TAB_VIEWS, 'home'] as const
 export type View = (typeof VIEWS)[number]
 export const DOCK_TABS = ['terminal', 'trace', 'changes'] as const
 export type DockTab = (typeof DOCK_TABS)[number]
@@ -20,6 +21,11 @@ const LIMITS = {
   dock: { min: 120, max: 640, initial: innerHeight < LOW_HEIGHT_PX ? 232 : 276 },
 } as const
 export type Pane = keyof typeof LIMITS
+export const PANES: readonly Pane[] = ['rail', 'inspector', 'dock']
+
+/** Dialogs that hold nothing that closing them would lose. */
+const SHEETS = ['settings', 'shortcuts', 'glossary'] as const
+type Sheet = (typeof SHEETS)[number]
 
 export interface ConnectStart {
   /** The saved connection to edit; without it the dialog is for a new one. */
@@ -54,7 +60,7 @@ export class Layout {
   windowWidth = $state(innerWidth)
   /** Whether the user has opened the inspector in a narrow window without selecting anything. */
   inspectorAsked = $state(false)
-  dialog = $state<'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | 'fault' | undefined>(undefined)
+  dialog = $state<'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | 'fault' | Sheet | undefined>(undefined)
   /** What the palette asks while `dialog` is 'question'. */
   question = $state.raw<Question | undefined>(undefined)
   confirmation = $state.raw<Confirmation | undefined>(undefined)
@@ -70,6 +76,16 @@ export class Layout {
 
   get inspectorShown(): boolean {
     return this.#inspectorShown && !this.isSpread
+  }
+
+  /** Whether a wide window has the inspector, where the view leaves room for it. */
+  get inspectorWanted(): boolean {
+    return this.#inspectorShown
+  }
+
+  set inspectorWanted(wanted: boolean) {
+    this.#inspectorShown = wanted
+    remember('inspectorShown', wanted ? 'yes' : 'no')
   }
 
   get dockShown(): boolean {
@@ -107,6 +123,11 @@ export class Layout {
     this.dialog = 'connect'
   }
 
+  /** Does nothing while another dialog is open that the user may have typed into. */
+  openSheet(sheet: Sheet): void {
+    if ([undefined, 'palette', ...SHEETS].includes(this.dialog)) this.dialog = sheet
+  }
+
   /** Asks before something that can't be undone, or that the user may not expect. */
   confirm(confirmation: Confirmation): void {
     this.confirmation = confirmation
@@ -141,7 +162,7 @@ export class Layout {
   }
 }
 
-export function limitsOf(pane: Pane): { readonly min: number; readonly max: number } {
+export function limitsOf(pane: Pane): { readonly min: number; readonly max: number; readonly initial: number } {
   return LIMITS[pane]
 }
 

@@ -3,6 +3,7 @@ import { recall, recallData, remember } from './remembered.ts'
 
 export const SCAN_SPEEDS = ['gentle', 'normal', 'fast'] as const
 export const LONGEST_SEPARATOR = 8
+export const DEFAULT_SEPARATOR = ':'
 
 /** The user's choices for keys and figures, which hold for all connections. */
 export class Settings {
@@ -32,9 +33,9 @@ export class Settings {
 
 function recalledSeparator(): string {
   const stored = recallData('separator')
-  return isSeparator(stored) ? stored : ':'
+  return isSeparator(stored) ? stored : DEFAULT_SEPARATOR
 }
 
-function isSeparator(text: unknown): text is string {
+export function isSeparator(text: unknown): text is string {
   return typeof text === 'string' && text !== '' && text.length <= LONGEST_SEPARATOR
 }

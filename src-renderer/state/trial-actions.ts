@@ -44,7 +44,7 @@ export async function doStep(app: App): Promise<void> {
 }
 
 /** Redirects move a terminal from node to node, so one for each node would soon be a dozen. A new one opens only if the present one is taken. */
-function typeInOneTerminal(connection: ConnectionInfo, { host, port }: NodeAddress, data: string, app: App): void {
+export function typeInOneTerminal(connection: ConnectionInfo, { host, port }: NodeAddress, data: string, app: App): void {
   const { terminals } = app
   const tab = terminals.tabs.find(({ tabId, connectionId }) => tabId === terminals.activeId && connectionId === connection.connectionId)
   const state = app.terminalInsights.stateOf(tab?.terminalId)

@@ -10,6 +10,7 @@
   import DrillsView from './drills/DrillsView.svelte'
   import DrillStrip from './drills/DrillStrip.svelte'
   import FiguresView from './figures/FiguresView.svelte'
+  import HomeView from './home/HomeView.svelte'
   import KeysView from './keys/KeysView.svelte'
   import LabView from './lab/LabView.svelte'
   import ProxyView from './proxy/ProxyView.svelte'
@@ -31,6 +32,7 @@
     { id: 'keys', label: app.messages.tabs.keys, icon: 'list' },
     { id: 'figures', label: app.messages.tabs.figures, icon: 'chart' },
   ])
+  const isHome = $derived(layout.view === 'home')
   // A set of nodes has its menu, and the graph must not move while the user adds to it.
   const isDetailed = $derived(app.selection.current.kind !== 'none' && app.selection.current.kind !== 'ports')
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
@@ -50,8 +52,9 @@
 </script>
 
 <header class:marked={isMarked}>
-  <TabList label={app.messages.tabs.label} {tabs} selected={layout.view} panel="view-panel" onselect={(view) => (layout.view = view)} />
-  <ConnectionMarks />
+  <TabList label={app.messages.tabs.label} {tabs} selected={isHome ? undefined : layout.view} panel="view-panel" onselect={(view) => (layout.view = view)} />
+  <!-- Home is of all connections, but a terminal below it is of one. -->
+  {#if !isHome || layout.dockShown}<ConnectionMarks />{/if}
   {#if app.inUse}
     <div class="tools">
       <button type="button" class="icon-button" aria-pressed={layout.dockShown} onclick={() => (layout.dockShown = !layout.dockShown)} aria-label={text.dock} title={text.dock}>
@@ -66,8 +69,10 @@
 <ChangeStrip />
 {#if layout.view !== 'drills'}<DrillStrip />{/if}
 <div class="row">
-  <div class="view" id="view-panel" role="tabpanel" aria-label={app.messages.tabs[layout.view]}>
-    {#if layout.view === 'lookup'}
+  <div class="view" id="view-panel" role={isHome ? 'region' : 'tabpanel'} aria-label={app.messages.tabs[layout.view]}>
+    {#if isHome}
+      <HomeView />
+    {:else if layout.view === 'lookup'}
       <LabView />
     {:else if layout.view === 'deploy'}
       <DeployView />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import FileButton from '../../components/FileButton.svelte'
   import { readTextFile } from '../../components/read-text-file.ts'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import GossipCard from './GossipCard.svelte'
@@ -33,7 +34,7 @@
 
 <div class="setup">
   <div class="lead">
-    <p>{text.lead}</p>
+    <p><WithTerms text={text.lead} /></p>
     <label class="check"><input type="checkbox" data-testid="gossip-start-paused" bind:checked={form.isPaused} />{text.startPaused}</label>
   </div>
   <GossipCard heading={text.seedTitle} testId="gossip-seed-card">

@@ -45,7 +45,7 @@
     { name: text.state, value: app.messages.topology.states[topology.state], bad: topology.state === 'fail' },
     { name: text.address, value: formatAddress(connection), mono: true },
     { name: text.primaries, value: String(topology.nodes.filter((node) => node.role === 'primary' && !former.has(node.nodeId)).length) },
-    { name: text.replicas, value: String(topology.nodes.filter((node) => node.role === 'replica').length) },
+    { name: text.replicas, term: 'replica', value: String(topology.nodes.filter((node) => node.role === 'replica').length) },
     ...sentinelFacts,
     ...(connection.username === undefined ? [] : [{ name: app.messages.connect.username, value: connection.username }]),
     ...(isCluster ? [{ name: text.currentEpoch, value: topology.currentEpoch, term: 'epoch' as const }] : []),

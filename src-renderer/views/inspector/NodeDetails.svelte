@@ -37,18 +37,18 @@
 
   const facts = $derived<Fact[]>([
     { name: text.role, value: former ? words.replacedBy(nameOf(shard?.primaryId)) : words.role[node.role] },
-    ...(node.role === 'replica' ? [{ name: text.replicaOf, value: nameOf(node.primaryId), mono: true }] : []),
-    ...(isCluster ? [{ name: text.busPort, value: String(node.busPort), mono: true }] : []),
+    ...(node.role === 'replica' ? [{ name: text.replicaOf, value: nameOf(node.primaryId), mono: true, term: 'replica' as const }] : []),
+    ...(isCluster ? [{ name: text.busPort, term: 'gossip' as const, value: String(node.busPort), mono: true }] : []),
     ...(node.ip === undefined ? [] : [{ name: text.ip, value: node.ip, mono: true }]),
     ...(node.hostname === '' || node.hostname === node.host ? [] : [{ name: text.hostname, value: node.hostname, mono: true }]),
     ...(isCluster ? [{ name: text.link, value: text.linkState[node.linkState], bad: node.linkState === 'disconnected' }, { name: text.configEpoch, value: node.configEpoch, term: 'epoch' as const }] : []),
     { name: text.keys, value: node.keyCount === undefined ? unknown : formatCount(node.keyCount) },
-    ...(node.role === 'replica' && node.replication === undefined ? [{ name: text.lag, value: lag() }] : []),
+    ...(node.role === 'replica' && node.replication === undefined ? [{ name: text.lag, value: lag(), term: 'lag' as const }] : []),
     ...replicationFacts(node, app.messages),
     { name: text.server, value: node.version === undefined ? unknown : `${node.server ?? ''} ${node.version}`.trim() },
     ...(node.role === 'primary' && shard && !former && isCluster ? [{ name: text.slots, value: formatCount(shard.slotCount), term: 'slot' as const }, { name: text.ranges, value: ranges(), mono: true }] : []),
-    ...(node.migrating.length > 0 ? [{ name: text.migrating, value: node.migrating.map((each) => `${each.slot} → ${nameOf(each.toNodeId)}`).join(', '), mono: true }] : []),
-    ...(node.importing.length > 0 ? [{ name: text.importing, value: node.importing.map((each) => `${each.slot} ← ${nameOf(each.fromNodeId)}`).join(', '), mono: true }] : []),
+    ...(node.migrating.length > 0 ? [{ name: text.migrating, term: 'open-slot' as const, value: node.migrating.map((each) => `${each.slot} → ${nameOf(each.toNodeId)}`).join(', '), mono: true }] : []),
+    ...(node.importing.length > 0 ? [{ name: text.importing, term: 'open-slot' as const, value: node.importing.map((each) => `${each.slot} ← ${nameOf(each.fromNodeId)}`).join(', '), mono: true }] : []),
   ])
 
   function lag(): string {

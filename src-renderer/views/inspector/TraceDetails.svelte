@@ -3,6 +3,7 @@
   import type { Topology } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { explain } from '../../i18n/explain.ts'
   import { formatClock, formatDuration } from '../../model/quantities.ts'
   import { formatAddress } from '../../model/shard-groups.ts'
@@ -34,7 +35,7 @@
   <HopTimeline {trace} {topology} />
   <section>
     <h3 class="eyebrow">{text.why}</h3>
-    <p class="why" data-testid="trace-why">{why}</p>
+    <p class="why" data-testid="trace-why"><WithTerms text={why} /></p>
     {#if keySlots.length > 0}
       <ul class="keys" aria-label={text.keySlots}>
         {#each keySlots as answer (answer.key)}

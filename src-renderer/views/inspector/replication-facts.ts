@@ -24,6 +24,7 @@ export function replicationFacts(node: TopologyNode, messages: Messages): Fact[]
             name: words.backlog,
             value: words.held(formatBytes(backlog.heldBytes), formatBytes(backlog.sizeBytes)),
             title: messages.replication.backlogHint,
+            term: 'backlog' as const,
           },
         ]),
     ...(resyncs.full + resyncs.partial === 0 ? [] : [{ name: words.served, value: words.counts(resyncs.full, resyncs.partial) }]),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import WithTerms from '../../components/WithTerms.svelte'
   import type { Snippet } from 'svelte'
 
   interface Props {
@@ -17,7 +18,7 @@
   <div class="page">
     <section class="ask">
       <h2>{heading}</h2>
-      <p>{lead}</p>
+      <p><WithTerms text={lead} /></p>
       {@render ask()}
     </section>
     <section class="answers" aria-live={isAnnounced ? 'polite' : undefined}>{@render children()}</section>

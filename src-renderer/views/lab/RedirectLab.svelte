@@ -2,6 +2,7 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../components/EmptyState.svelte'
   import Failure from '../../components/Failure.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import SequenceView from '../trace/SequenceView.svelte'
   import MigrationCard from './MigrationCard.svelte'
@@ -27,7 +28,7 @@
   <div class="hands">
     <header>
       <h2>{text.heading}</h2>
-      <p>{text.lead}</p>
+      <p><WithTerms text={text.lead} /></p>
     </header>
     <TableCard {connection} topology={app.topology} />
     <MigrationCard {connection} topology={app.topology} />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '../../components/Icon.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import type { KeysVerdict } from '../../model/key-lookup.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
@@ -15,8 +16,8 @@
   <div class="verdict crossslot" data-testid="lookup-verdict" data-verdict="crossslot">
     <Icon name="alert" />
     <div>
-      <p>{text.crossslot(verdict.slots.length)}</p>
-      <p class="advice">{text.advice}</p>
+      <p><WithTerms text={text.crossslot(verdict.slots.length)} /></p>
+      <p class="advice"><WithTerms text={text.advice} /></p>
       <p class="names">
         {#each verdict.advice.keys.slice(0, ADVICE_SHOWN) as key (key)}<code>{key}</code>{/each}{#if verdict.advice.keys.length > ADVICE_SHOWN}…{/if}
       </p>

@@ -7,12 +7,16 @@ import { runAction, sceneIn } from '../actions/run-action.ts'
 import { terminalCommands } from '../terminal/terminal-commands.ts'
 import type { PaletteCommand } from '../../state/palette-command.ts'
 import { drillCommands, drillStepCommands } from './drill-commands.ts'
+import { dataCommands, homeCommands, tourCommands } from './home-commands.ts'
 import { lessonCommands, stepCommands } from './lesson-commands.ts'
 import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
 
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
-  return [...stepCommands(app), ...drillStepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...actionCommands(app), ...terminalCommands(app), ...connectionCommands(app), ...savedCommands(app), ...lessonCommands(app), ...appearanceCommands(app)]
+  return [
+    ...tourCommands(app), ...stepCommands(app), ...drillStepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...actionCommands(app), ...terminalCommands(app),
+    ...connectionCommands(app), ...savedCommands(app), ...homeCommands(app), ...dataCommands(app), ...lessonCommands(app), ...appearanceCommands(app),
+  ]
 }
 
 function clusterCommands(app: App): PaletteCommand[] {

@@ -1,10 +1,14 @@
+import type { Messages } from '../../i18n/en.ts'
 import type { App } from '../../state/app.svelte.ts'
-import { VIEWS } from '../../state/layout.svelte.ts'
+import { type Layout, TAB_VIEWS } from '../../state/layout.svelte.ts'
 
 const isMac = navigator.userAgent.includes('Mac')
 
 /** The palette's shortcut, as written on this system. */
 export const PALETTE_KEYS = keyName('K')
+export const HOME_KEYS = isMac ? '⇧⌘H' : 'Ctrl Shift H'
+export const SETTINGS_KEYS = keyName(',')
+export const SHORTCUTS_KEYS = keyName('/')
 
 /** Moves the focus into the terminal and out of it. It is Ctrl on a Mac too, because ⌘` belongs to the system there. */
 export const TERMINAL_KEYS = 'Ctrl `'
@@ -14,47 +18,67 @@ export function keyName(key: string): string {
   return isMac ? `⌘${key}` : `Ctrl ${key}`
 }
 
-/**
- * Shortcuts that work in the whole window: Ctrl/Cmd+K opens the palette, Ctrl/Cmd+1, 2 … select a view, and Ctrl+` moves the focus
- * into the terminal and out of it. In a terminal, Ctrl+K still means "cut to the end of the line", so Ctrl+Shift+K opens the
- * palette there. Escape clears the selection unless something else needs the key.
- */
+export interface Shortcut {
+  readonly keys: string
+  name(messages: Messages): string
+  isPressed(event: KeyboardEvent, app: App): boolean
+  run(app: App, event: KeyboardEvent): void
+  /** The element with the focus gets the key too. */
+  readonly isShared?: boolean
+}
+
+/** The shortcuts that work in the whole window. The list that the user sees is made from it. */
+export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
+  {
+    keys: PALETTE_KEYS,
+    name: ({ top }) => top.palette,
+    // In a terminal, Ctrl+K still means "cut to the end of the line".
+    isPressed: (event) => isCommand(event, 'k') && (isMac || event.shiftKey || !isInTerminal(event)),
+    run: ({ layout }) => (layout.dialog = layout.dialog === 'palette' ? undefined : 'palette'),
+  },
+  { keys: HOME_KEYS, name: ({ tabs }) => tabs.home, isPressed: (event) => isCommand(event, 'h') && event.shiftKey, run: ({ layout }) => (layout.view = 'home') },
+  ...TAB_VIEWS.map((view, index): Shortcut => ({
+    keys: keyName(String(index + 1)),
+    name: ({ tabs }) => tabs[view],
+    isPressed: (event) => isCommand(event, String(index + 1)) && !event.shiftKey,
+    run: ({ layout }) => (layout.view = view),
+  })),
+  {
+    keys: TERMINAL_KEYS,
+    name: ({ shortcuts }) => shortcuts.does.terminal,
+    // On some keyboards this is a dead key, which waits for a letter to put an accent on. Then only `code` identifies it.
+    isPressed: (event) => event.ctrlKey && !event.altKey && (event.key === '`' || event.code === 'Backquote'),
+    run: (app, event) => (isInTerminal(event) ? leaveTerminal() : enterTerminal(app)),
+  },
+  { keys: SETTINGS_KEYS, name: ({ settings }) => settings.title, isPressed: (event) => isCommand(event, ','), run: ({ layout }) => toggleSheet('settings', layout) },
+  // Many keyboards need Shift for the slash.
+  { keys: SHORTCUTS_KEYS, name: ({ shortcuts }) => shortcuts.title, isPressed: (event) => isCommand(event, '/'), run: ({ layout }) => toggleSheet('shortcuts', layout) },
+  { keys: 'Esc', name: ({ shortcuts }) => shortcuts.does.deselect, isPressed: (event, app) => event.key === 'Escape' && !isNeeded(event, app), run: ({ selection }) => selection.clear(), isShared: true },
+]
+
 export function runShortcut(event: KeyboardEvent, app: App): void {
-  if (event.key === 'Escape' && !isNeeded(event, app)) app.selection.clear()
-  // On some keyboards this is a dead key, which waits for a letter to put an accent on. Then only `code` identifies it.
-  if (event.ctrlKey && !event.altKey && (event.key === '`' || event.code === 'Backquote')) {
+  const shortcut = WINDOW_SHORTCUTS.find((each) => each.isPressed(event, app))
+  if (shortcut === undefined) return
+  if (shortcut.isShared !== true) {
     event.preventDefault()
     event.stopPropagation()
-    if (isInTerminal(event)) leaveTerminal()
-    else enterTerminal(app)
-    return
   }
-  if (!(isMac ? event.metaKey : event.ctrlKey) || event.altKey) return
-  const action = actionFor(event, app)
-  if (action === undefined) return
-  event.preventDefault()
-  event.stopPropagation()
-  action()
+  shortcut.run(app, event)
+}
+
+function isCommand(event: KeyboardEvent, key: string): boolean {
+  return (isMac ? event.metaKey : event.ctrlKey) && !event.altKey && event.key.toLowerCase() === key
+}
+
+function toggleSheet(sheet: 'settings' | 'shortcuts', layout: Layout): void {
+  if (layout.dialog === sheet) layout.closeDialog()
+  else layout.openSheet(sheet)
 }
 
 /** Whether Escape closes or ends something else than the selection. */
 function isNeeded(event: KeyboardEvent, { layout, menu, carrying }: App): boolean {
   const isTermOpen = document.querySelector('[popover=auto]:popover-open') !== null
   return isTermOpen || layout.dialog !== undefined || menu.current !== undefined || carrying.load !== undefined || isInTerminal(event) || isInField(event)
-}
-
-function actionFor(event: KeyboardEvent, app: App): (() => void) | undefined {
-  const { layout } = app
-  if (event.key.toLowerCase() === 'k' && (isMac || event.shiftKey || !isInTerminal(event))) {
-    return () => {
-      layout.dialog = layout.dialog === 'palette' ? undefined : 'palette'
-    }
-  }
-  const view = VIEWS[Number(event.key) - 1]
-  if (view === undefined || event.shiftKey) return undefined
-  return () => {
-    layout.view = view
-  }
 }
 
 function enterTerminal({ layout, terminals }: App): void {

@@ -23,7 +23,7 @@
   mark={connectionMark(connection, topology, tone)}
   environmentColor={connection.color === undefined ? `var(--environment-${environment})` : `var(--shard-${connection.color})`}
   environmentName={environment === 'none' ? undefined : text.environments[environment]}
-  selected={app.connections.selectedId === connection.connectionId}
+  selected={app.layout.view !== 'home' && app.connections.selectedId === connection.connectionId}
   testId="rail-connection"
   action={{ icon: 'close', label: text.disconnect(connection.name), run: () => void app.disconnect(connection.connectionId) }}
   onselect={() => void app.showConnection(connection.connectionId)}

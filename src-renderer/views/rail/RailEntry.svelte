@@ -29,7 +29,7 @@
     <span class="words">
       <span class="name truncate" title={name}>{name}</span>
       <span class="note truncate" data-testid={noteTestId} title={note}>
-        {#if environmentName}<b>{environmentName}</b>&nbsp;· {/if}{note}
+        {#if environmentName}<b>{environmentName}</b>&nbsp;·&nbsp;{/if}{note}
       </span>
     </span>
   </button>

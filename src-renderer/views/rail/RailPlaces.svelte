@@ -1,7 +1,7 @@
 <script lang="ts">
   import Icon from '../../components/Icon.svelte'
   import { getApp } from '../../state/app.svelte.ts'
-  import { PALETTE_KEYS } from '../palette/shortcuts.ts'
+  import { HOME_KEYS, PALETTE_KEYS } from '../palette/shortcuts.ts'
 
   const app = getApp()
   const text = $derived(app.messages.top)
@@ -9,7 +9,10 @@
 
 <div class="places">
   <button type="button" class="palette" aria-label={text.palette} onclick={() => (app.layout.dialog = 'palette')}>
-    <Icon name="search" size={14} /><span class="truncate">{text.palette}</span><kbd>{PALETTE_KEYS}</kbd>
+    <Icon name="search" size={14} /><span class="truncate">{text.paletteShort}</span><kbd>{PALETTE_KEYS}</kbd>
+  </button>
+  <button type="button" class="home" data-testid="rail-home" aria-current={app.layout.view === 'home' ? 'page' : undefined} title={HOME_KEYS} onclick={() => (app.layout.view = 'home')}>
+    <Icon name="home" size={14} />{app.messages.tabs.home}
   </button>
 </div>
 
@@ -47,5 +50,22 @@
   .palette:hover {
     border-color: var(--line-strong);
     color: var(--ink);
+  }
+
+  .home {
+    gap: 10px;
+    height: 30px;
+    padding: 0 12px;
+    border: 0;
+    background: none;
+    font-weight: 600;
+  }
+
+  .home:hover {
+    background: var(--surface-hover);
+  }
+
+  .home[aria-current] {
+    background: var(--accent-soft);
   }
 </style>

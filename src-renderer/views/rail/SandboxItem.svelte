@@ -44,7 +44,7 @@
   {mark}
   environmentColor={isKept ? 'transparent' : 'var(--accent)'}
   environmentName={undefined}
-  selected={connection !== undefined && app.connections.selectedId === connection.connectionId}
+  selected={app.layout.view !== 'home' && connection !== undefined && app.connections.selectedId === connection.connectionId}
   disabled={starting || (connection === undefined && sandbox.origin === 'app')}
   title={isKept ? actions.start(sandbox.name) : sandbox.origin === 'shell' ? actions.elsewhere(sandbox.name) : undefined}
   testId={isKept ? 'rail-kept' : 'rail-connection'}

@@ -2,6 +2,7 @@
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import { getApp } from '../../state/app.svelte.ts'
+  import { startTour } from '../../state/tour-actions.ts'
   import LessonList from '../inspector/LessonList.svelte'
   import RingPicture from './RingPicture.svelte'
   import StartProgress from './StartProgress.svelte'
@@ -26,6 +27,7 @@
           </button>
           <button type="button" class="button quiet large" onclick={() => app.layout.openConnect()}>{text.orConnect}</button>
         </div>
+        <p class="tour"><button type="button" class="icon-button" data-testid="tour-start" onclick={() => void startTour(app)}><Icon name="flag" size={14} />{app.messages.tour.start}</button>{app.messages.tour.offer}</p>
         {#if app.lastUse.offered.length > 0}
           <button type="button" class="button" data-testid="go-on" disabled={app.goingOn} onclick={() => void app.goOn()}>
             <Icon name="clock" /><span class="truncate">{text.goOn(app.lastUse.offered.map(({ name }) => name).join(', '))}</span>
@@ -93,6 +95,20 @@
     margin-top: var(--space-5);
   }
 
+  .tour {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    margin: var(--space-2) 0 0 -7px;
+    color: var(--ink-faint);
+  }
+
+  .tour button {
+    color: var(--accent);
+    font-size: inherit;
+    font-weight: 600;
+  }
+
   [data-testid='go-on'] {
     max-width: 100%;
     margin-top: var(--space-3);
@@ -103,7 +119,7 @@
   }
 
   section {
-    margin-top: var(--space-6);
+    margin-top: var(--space-4);
     padding-top: var(--space-4);
     border-top: 1px solid var(--line);
   }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { actionText } from '../../i18n/action-words.ts'
   import { type Advice, adviceFor } from '../../model/advice.ts'
   import type { Action } from '../../model/action.ts'
@@ -38,7 +39,7 @@
 {#if first}
   <div class:urgent={first.name === 'primary-failed'} role="status" data-testid="advice" data-matter={first.name}>
     <HealthMark tone={first.name === 'primary-failed' ? 'bad' : 'warn'} shape="bang" />
-    <p>{sentence(first)}</p>
+    <p><WithTerms text={sentence(first)} /></p>
     <span class="actions">
       {#each first.actions as action (action.name)}
         <button type="button" class="button" data-testid="advice-{action.name}" onclick={() => runAction(action, app)}>{labelOf(action)}</button>

@@ -63,7 +63,7 @@
   <table aria-rowcount={rows.length + 1}>
     <thead>
       <tr>
-        <th>{text.columns.shard}</th>
+        <th><Term term="shard" text={text.columns.shard} /></th>
         <th>{text.columns.node}</th>
         <th>{text.columns.role}</th>
         {#if !isCluster}<th>{app.messages.inspector.replicaOf}</th>{/if}
@@ -71,7 +71,7 @@
         {#if isCluster}<th><Term term="slot" text={text.columns.slots} /></th><th class="number">{text.columns.share}</th>{/if}
         <th class="number">{text.columns.keys}</th>
         {#if !isCluster}<th class="number" title={app.messages.replication.offsetHint}>{app.messages.replication.details.offset}</th>{/if}
-        <th>{text.columns.lag}</th>
+        <th><Term term="lag" text={text.columns.lag} /></th>
         {#if isCluster}<th class="number"><Term term="epoch" text={text.columns.epoch} /></th>{/if}
         <th>{text.columns.version}</th>
         <th><span class="visually-hidden">{app.messages.actions.button}</span></th>

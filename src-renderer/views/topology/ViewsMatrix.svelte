@@ -61,7 +61,7 @@
       </p>
       <label><input type="checkbox" bind:checked={onlyDisputed} />{text.onlyDisputed}</label>
     </div>
-    <p class="lead">{picture.disputedCount === 0 ? text.lead : text.differHint}</p>
+    <p class="lead"><WithTerms text={picture.disputedCount === 0 ? text.lead : text.differHint} /></p>
     {#if rows.length > 0}
       <div class="frame">
         <table>

@@ -2,6 +2,7 @@
   import type { CommandTrace, TraceCounters } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
+  import Term from '../../components/Term.svelte'
   import { explain } from '../../i18n/explain.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { explainTrace } from '../../model/trace-story.ts'
@@ -37,7 +38,7 @@
   {#if view.mode !== 'clients'}
     <p class="counters" data-testid="trace-counters">
       {#each ['commands', 'moved', 'ask', 'errors'] as const as name (name)}
-        <span class={name} class:zero={counters[name] === 0}><b>{formatCount(counters[name])}</b> {text.counters[name]}</span>
+        <span class={name} class:zero={counters[name] === 0}><b>{formatCount(counters[name])}</b> {#if name === 'moved' || name === 'ask'}<Term term={name} text={text.counters[name]} />{:else}{text.counters[name]}{/if}</span>
       {/each}
     </p>
     <div class="actions">

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Topology } from '../../../../src-main/contract/model.ts'
   import { opensMenu } from '../../../components/opens-menu.ts'
+  import WithTerms from '../../../components/WithTerms.svelte'
   import type { Box, Point } from '../../../model/geometry.ts'
   import { replicationTree } from '../../../model/replication-tree.ts'
   import { formatAddress, groupByShard, type ShardGroup } from '../../../model/shard-groups.ts'
@@ -103,7 +104,7 @@
           {#each tree.cards as card (card.node.nodeId)}<ServerCard {card} {shard} {portTells} isAsked={asked.has(formatAddress(card.node))} />{/each}
         </div>
       </div>
-      {#if group.replicas.length > 0 && primary?.replication?.backlog !== undefined}<p>{text.backlogHint}</p>{/if}
+      {#if group.replicas.length > 0 && primary?.replication?.backlog !== undefined}<p><WithTerms text={text.backlogHint} /></p>{/if}
     </section>
   {/each}
   <FaultLayer {places} />

@@ -1,0 +1,17 @@
+import { Refusal } from '../contract/errors.ts'
+import type { TourAnswers } from '../contract/tour.ts'
+import { addSampleKeys } from '../keys/samples/sample-keys.ts'
+import type { CallTable } from './call-table.ts'
+import type { Grounds } from './grounds.ts'
+
+export function tourCalls({ connections }: Grounds): CallTable<keyof TourAnswers> {
+  return {
+    'tour.samples': async ({ connectionId }) => {
+      const { info, reach } = connections.getForChange(connectionId)
+      if (info.sandboxId === undefined) throw new Refusal('REFUSED', 'sample keys go only into sandboxes')
+      const { addedCount, failure } = await addSampleKeys(reach)
+      if (failure !== undefined) throw new Refusal('REFUSED', failure)
+      return { addedCount }
+    },
+  }
+}
