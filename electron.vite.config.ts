@@ -76,6 +76,7 @@ export default defineConfig({
           worker: at('src-main/engine/worker.ts'),
           'script-thread': at('src-main/engine/sentinel/script-thread.ts'),
           'playback-thread': at('src-main/gossip/playback-thread.ts'),
+          'format-thread': at('src-main/keys/formats/format-thread.ts'),
           lender: at('src-main/testing/lender.ts'),
           library: at('src-main/library.ts'),
         },

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
 
 /** What Electron and the app start by name. Another script in out/main runs only if one of these imports it. */
-const STARTED = ['src-main/main.ts', 'src-main/engine/worker.ts', 'src-main/engine/sentinel/script-thread.ts', 'src-main/gossip/playback-thread.ts']
+const STARTED = ['src-main/main.ts', 'src-main/engine/worker.ts', 'src-main/engine/sentinel/script-thread.ts', 'src-main/gossip/playback-thread.ts', 'src-main/keys/formats/format-thread.ts']
 /** For people and for this file: the licences are packed outside the archive, where they can be read. */
 const NOT_READ = /licence|\/chunks\.json$/
 

@@ -1,9 +1,82 @@
+import * as v from 'valibot'
+import type { EditOutcome, GroupDetail, KeyHead, MemberPage, OpenedValue, StreamGroups, ValuePiece } from '../keys/values/value-data.ts'
+import { id, key, scanSpeed } from './fields.ts'
+
 /* Reading and editing the value of one key. */
 
-export const valueSchemas = {} as const
+export type * from '../keys/formats/format-data.ts'
+export type * from '../keys/values/value-data.ts'
 
-export const valueTimeLimitsS = {} as const
+const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(2 ** 48))
+const ttlMs = v.optional(v.pipe(count, v.minValue(1)))
+/** 64 KB, each byte as an escape. */
+const name = v.pipe(v.string(), v.maxLength(4 * 65536 + 2))
+const short = v.pipe(v.string(), v.maxLength(400))
+const entryId = v.pipe(v.string(), v.regex(/^\d{1,20}-\d{1,20}$/))
+const cursor = v.optional(v.pipe(v.string(), v.regex(/^\d{1,20}(-\d{1,20})?$/)))
+const ofKey = { connectionId: id, key }
 
-export type ValueAnswers = Record<never, never>
+const place = v.variant('type', [
+  v.object({ type: v.literal('string') }),
+  v.object({ type: v.picklist(['hash', 'set', 'zset']), name }),
+  v.object({ type: v.literal('list'), index: count }),
+  v.object({ type: v.literal('stream'), id: entryId, fieldIndex: count }),
+])
+
+const value = v.object({
+  text: v.pipe(v.string(), v.maxLength(1_000_000, 'a typed value has at most 1,000,000 characters')),
+  as: v.picklist(['text', 'json', 'exact']),
+  hasBom: v.optional(v.boolean()),
+  isCrlf: v.optional(v.boolean()),
+  oneLine: v.optional(v.picklist(['compact', 'spaced'])),
+})
+
+const member = v.variant('type', [
+  v.object({ type: v.picklist(['string', 'set']), value }),
+  v.object({ type: v.literal('hash'), name, value }),
+  v.object({ type: v.literal('list'), end: v.picklist(['head', 'tail']), value }),
+  v.object({ type: v.literal('zset'), score: short, value }),
+  v.object({ type: v.literal('stream'), id: v.pipe(v.string(), v.regex(/^(\*|\d{1,20}(-(\d{1,20}|\*))?)$/)), fields: v.pipe(v.array(v.object({ name, value })), v.minLength(1), v.maxLength(100), v.readonly()) }),
+])
+
+const edit = v.variant('kind', [
+  v.object({ kind: v.literal('create'), member, ttlMs }),
+  v.object({ kind: v.literal('add'), member }),
+  v.object({ kind: v.literal('change'), place, version: short, value }),
+  v.object({ kind: v.literal('remove'), place, version: short }),
+  v.object({ kind: v.literal('score'), name, seenScore: short, score: short }),
+  v.object({ kind: v.literal('expire'), field: v.optional(name), ttlMs }),
+  v.object({ kind: v.literal('acknowledge'), group: name, id: entryId }),
+  v.object({ kind: v.literal('rename'), to: key }),
+  v.object({ kind: v.literal('delete') }),
+])
+
+export const valueSchemas = {
+  'values.head': v.object(ofKey),
+  /** One page of a collection. */
+  'values.members': v.object({ ...ofKey, type: v.picklist(['hash', 'list', 'set', 'zset', 'stream']), cursor, pattern: v.optional(key), isReversed: v.optional(v.boolean()), speed: v.optional(scanSpeed) }),
+  /** One part of a string or of a member, in a format. */
+  'values.open': v.object({ ...ofKey, place, format: v.optional(v.picklist(['auto', 'text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle'])), part: v.optional(v.pipe(count, v.maxValue(2 ** 24))) }),
+  /** The next bytes of a value that is being saved to a file. */
+  'values.piece': v.object({ ...ofKey, place, startByte: count }),
+  'values.groups': v.object(ofKey),
+  /** A group's consumers, and one page of its pending entries. */
+  'values.group': v.object({ ...ofKey, group: name, cursor }),
+  /** After a refusal, nothing has changed. */
+  'values.edit': v.object({ ...ofKey, edit }),
+} as const
+
+export const valueTimeLimitsS = { 'values.edit': 90 } as const
+
+export interface ValueAnswers {
+  'values.head': KeyHead
+  'values.members': MemberPage
+  /** Null if nothing is at that place. */
+  'values.open': OpenedValue | null
+  'values.piece': ValuePiece | null
+  'values.groups': StreamGroups
+  'values.group': GroupDetail
+  'values.edit': EditOutcome
+}
 
 export type ValueEvents = Record<never, never>

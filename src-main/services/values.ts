@@ -1,7 +1,39 @@
+import { Refusal } from '../contract/errors.ts'
 import type { ValueAnswers } from '../contract/values.ts'
+import { ConnectFailure } from '../explorer/connect-failure.ts'
+import { bytesFromExact } from '../explorer/exact-text.ts'
+import { Formatter } from '../keys/formats/formatter.ts'
+import { applyEdit } from '../keys/values/edits.ts'
+import { readHead } from '../keys/values/key-head.ts'
+import { KeyLine, ValueRefusal } from '../keys/values/key-line.ts'
+import { readMembers } from '../keys/values/member-pages.ts'
+import { openValue, readPiece } from '../keys/values/open-value.ts'
+import { readGroup, readGroups } from '../keys/values/stream-groups.ts'
 import type { CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
-export function valueCalls(_grounds: Grounds): CallTable<keyof ValueAnswers> {
-  return {}
+export function valueCalls({ connections }: Grounds): CallTable<keyof ValueAnswers> {
+  const formatter = new Formatter()
+
+  async function withKey<T>({ connectionId, key }: { readonly connectionId: string; readonly key: string }, work: (line: KeyLine) => Promise<T>): Promise<T> {
+    try {
+      return await work(new KeyLine(connections.get(connectionId).reach, bytesFromExact(key)))
+    } catch (failure) {
+      // The page takes UNREACHABLE and TIMEOUT to mean that its own call was lost, so that an edit may have run.
+      throw failure instanceof ValueRefusal || failure instanceof ConnectFailure ? new Refusal('REFUSED', failure.message) : failure
+    }
+  }
+
+  return {
+    'values.head': (arg) => withKey(arg, readHead),
+    'values.members': (arg) => withKey(arg, (line) => readMembers(line, arg)),
+    'values.open': (arg) => withKey(arg, (line) => openValue(line, formatter, arg.place, arg.format ?? 'auto', arg.part ?? 0)),
+    'values.piece': (arg) => withKey(arg, (line) => readPiece(line, arg.place, arg.startByte)),
+    'values.groups': (arg) => withKey(arg, readGroups),
+    'values.group': (arg) => withKey(arg, (line) => readGroup(line, arg.group, arg.cursor)),
+    'values.edit': (arg) => {
+      connections.getForChange(arg.connectionId)
+      return withKey(arg, (line) => applyEdit(line, arg.edit))
+    },
+  }
 }

@@ -60,7 +60,7 @@ describe.skipIf(areToolsMissing('what the packed app holds'))('the packed app', 
 
   it('has nothing but what runs: no sources, types, maps, tests or packages', () => {
     expect(files.filter((name) => !/^(package\.json|out\/(main\/[^/]+\.(js|wasm)|preload\/[^/]+\.cjs|renderer\/.+\.(html|js|css|svg|png|woff2)))$/.test(name))).toEqual([])
-    const started = ['main.js', 'worker.js', 'script-thread.js', 'playback-thread.js']
+    const started = ['main.js', 'worker.js', 'script-thread.js', 'playback-thread.js', 'format-thread.js']
     const scripts = files.filter((name) => name.startsWith('out/main/') && name.endsWith('.js'))
     const texts = scripts.map((name) => ({ name, text: read(name) }))
     const unused = scripts.filter((script) => !started.includes(basename(script)) && !texts.some(({ name, text }) => name !== script && text.includes(`"./${basename(script)}"`)))

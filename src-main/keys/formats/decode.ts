@@ -1,0 +1,59 @@
+import { isUtf8 } from 'node:buffer'
+import { decompress } from './decompress.ts'
+import type { Compression, Format, Serialisation, Shown } from './format-data.ts'
+import { javaOutline } from './java.ts'
+import { indented, jsonProblem } from './json-layout.ts'
+import { PART_BYTES, TOO_DEEP } from './limits.ts'
+import { msgpackOutline } from './msgpack.ts'
+import { phpOutline } from './php.ts'
+import { pickleOutline } from './pickle.ts'
+import { plainFormatOf, plainView, wholeStretch } from './plain-view.ts'
+import { compressionOf, serialisationOf } from './signatures.ts'
+import { typedJson, typedText } from './typed-value.ts'
+
+export type Decoding = Compression | Serialisation | 'auto'
+
+const MOST_LAYERS = 3
+const OUTLINES: Readonly<Record<Serialisation, (bytes: Buffer) => string>> = { json: jsonOutline, msgpack: msgpackOutline, java: javaOutline, php: phpOutline, pickle: pickleOutline }
+
+/** Hostile data can make this take any time and memory, so only the format thread calls it. What can't be decoded is shown plainly. */
+export function decode(value: Buffer, choice: Decoding, part: number): Shown {
+  const layers: Format[] = []
+  const isCompression = choice === 'gzip' || choice === 'zstd'
+  let bytes = value
+  let isExpected = true
+  const inLayers = (shown: Shown): Shown => ({ ...shown, formats: [...layers, ...shown.formats], editable: layers.length === 0 ? shown.editable : undefined })
+  const plainly = (problem?: string): Shown => inLayers({ ...plainView(wholeStretch(bytes), plainFormatOf(wholeStretch(bytes)), part), problem })
+  try {
+    for (let layer = isCompression ? choice : compressionOf(bytes); layer !== undefined && layers.length < MOST_LAYERS; layer = compressionOf(bytes)) {
+      bytes = decompress(bytes, layer)
+      layers.push(layer)
+    }
+    const guess = choice === 'auto' || isCompression ? serialisationOf(bytes) : { format: choice, isSure: true }
+    if (guess === undefined) return plainly()
+    isExpected = guess.isSure
+    return inLayers(decodedView(bytes, guess.format, part))
+  } catch (error) {
+    return plainly(isExpected ? reasonOf(error) : undefined)
+  }
+}
+
+function decodedView(bytes: Buffer, format: Serialisation, part: number): Shown {
+  const typed = format === 'json' && bytes.length <= PART_BYTES.text ? typedText(bytes) : undefined
+  const shown = plainView(wholeStretch(Buffer.from(OUTLINES[format](bytes))), 'text', part)
+  return { ...shown, formats: [format], editable: typed && typedJson(typed) }
+}
+
+function jsonOutline(bytes: Buffer): string {
+  const text = bytes.toString('utf8').replace(/^\ufeff/, '')
+  if (!isUtf8(bytes)) throw new Error('it is not UTF-8')
+  const problem = jsonProblem(text)
+  if (problem !== undefined) throw new Error(problem)
+  return indented(text)
+}
+
+function reasonOf(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error)
+  if (message.includes('call stack')) return TOO_DEEP
+  return error instanceof RangeError || error instanceof TypeError ? 'it is damaged or has another format' : message.slice(0, 200)
+}

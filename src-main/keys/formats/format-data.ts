@@ -1,0 +1,34 @@
+/** Any bytes can be shown in these ways. */
+export type PlainFormat = 'text' | 'exact' | 'hex'
+export type Compression = 'gzip' | 'zstd'
+export type Serialisation = 'json' | 'msgpack' | 'java' | 'php' | 'pickle'
+export type Format = PlainFormat | Compression | Serialisation
+export type FormatChoice = Format | 'auto'
+
+/** What was taken out of a text to make it fit for a text field, and is put back when it is saved. */
+export interface TextStyle {
+  readonly hasBom?: boolean | undefined
+  readonly isCrlf?: boolean | undefined
+  /** JSON that is stored in one line is edited with indents. `spaced` has a blank after each comma and colon, as Python writes it. */
+  readonly oneLine?: 'compact' | 'spaced' | undefined
+}
+
+/** A value as it stands in a text field. */
+export interface TypedValue extends TextStyle {
+  readonly text: string
+  readonly as: 'text' | 'json' | 'exact'
+}
+
+/** One part of a value, in one format. */
+export interface Shown {
+  /** From the outside in, as `gzip`, `json`. */
+  readonly formats: readonly Format[]
+  readonly text: string
+  /** Counts from 0. */
+  readonly part: number
+  readonly partCount: number
+  /** Only if all of the value is there, and saving this unchanged gives the same bytes. */
+  readonly editable?: TypedValue | undefined
+  /** Why the value is not shown in the format that was chosen or that it seems to have. */
+  readonly problem?: string | undefined
+}

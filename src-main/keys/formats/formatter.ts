@@ -1,0 +1,80 @@
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { Worker } from 'node:worker_threads'
+import type { FormatChoice, PlainFormat, Shown } from './format-data.ts'
+import type { FormatOrder } from './format-thread.ts'
+import { WHOLE_BYTES } from './limits.ts'
+import { plainFormatOf, plainView, type Stretch } from './plain-view.ts'
+import { compressionOf, serialisationOf } from './signatures.ts'
+
+const MOST_HEAP_MB = 384
+const DECODING_LIMIT_MS = 5000
+const IDLE_MS = 30_000
+
+export function isPlain(choice: FormatChoice): choice is PlainFormat {
+  return choice === 'text' || choice === 'exact' || choice === 'hex'
+}
+
+/** Shows values in their formats. The libraries run in a thread, which starts when it is needed and is ended if it takes too much. */
+export class Formatter {
+  readonly #limitMs: number
+  #worker: Worker | undefined
+  #queue: Promise<unknown> = Promise.resolve()
+  #idleTimer: NodeJS.Timeout | undefined
+
+  constructor(limitMs = DECODING_LIMIT_MS) {
+    this.#limitMs = limitMs
+  }
+
+  /** @param stretch all of the value, or else the part; that is the first one unless the format is plain */
+  async show(stretch: Stretch, choice: FormatChoice, part: number): Promise<Shown> {
+    if (isPlain(choice)) return plainView(stretch, choice, part)
+    const { bytes, sizeBytes } = stretch
+    const isWhole = bytes.length === sizeBytes
+    const plainly = (problem?: string): Shown => ({ ...plainView(stretch, plainFormatOf(stretch), isWhole ? part : 0), problem })
+    const guess = serialisationOf(bytes)
+    const isExpected = choice !== 'auto' || compressionOf(bytes) !== undefined || guess?.isSure === true
+    if (!isWhole) return plainly(isExpected ? `only values of up to ${WHOLE_BYTES / 1024 / 1024} MB are decoded` : undefined)
+    if (!isExpected && guess === undefined) return plainly()
+    const turn = this.#queue.then(() => this.#ask({ bytes, choice, part }))
+    // The caller gets the failure. The next turn only needs to know that this one is over.
+    this.#queue = turn.catch(() => undefined)
+    const answer = await turn
+    return typeof answer === 'string' ? plainly(answer) : answer
+  }
+
+  stop(): void {
+    clearTimeout(this.#idleTimer)
+    void this.#worker?.terminate()
+    this.#worker = undefined
+  }
+
+  /** @returns a text if the thread had to be ended, which says why */
+  async #ask(order: FormatOrder): Promise<Shown | string> {
+    clearTimeout(this.#idleTimer)
+    try {
+      const worker = (this.#worker ??= await startThread())
+      worker.postMessage(order)
+      const [shown] = await once(worker, 'message', { signal: AbortSignal.timeout(this.#limitMs) })
+      this.#idleTimer = setTimeout(() => this.stop(), IDLE_MS).unref()
+      return shown as Shown
+    } catch (error) {
+      this.stop()
+      const { code } = error as NodeJS.ErrnoException
+      if (code === 'ABORT_ERR') return `it takes more than ${this.#limitMs / 1000} s`
+      if (code === 'ERR_WORKER_OUT_OF_MEMORY') return `it would take more than ${MOST_HEAP_MB} MB`
+      throw error
+    }
+  }
+}
+
+async function startThread(): Promise<Worker> {
+  const entry = join(import.meta.dirname, import.meta.filename.endsWith('.ts') ? 'format-thread.ts' : 'format-thread.js')
+  const worker = new Worker(entry, { name: 'slotscope-formats', resourceLimits: { maxOldGenerationSizeMb: MOST_HEAP_MB }, execArgv: [] })
+  // A thread that is being ended may still run out of memory. While an answer is awaited, `once` reports its errors.
+  worker.on('error', () => undefined)
+  await once(worker, 'message')
+  // It must not keep the app from ending.
+  worker.unref()
+  return worker
+}

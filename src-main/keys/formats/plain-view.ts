@@ -1,0 +1,73 @@
+import { isUtf8 } from 'node:buffer'
+import { inQuotes } from '../../explorer/exact-text.ts'
+import type { PlainFormat, Shown } from './format-data.ts'
+import { PART_BYTES } from './limits.ts'
+import { typedText } from './typed-value.ts'
+
+/** Some bytes of a value, or all of them. */
+export interface Stretch {
+  readonly bytes: Buffer
+  readonly startByte: number
+  /** Of the whole value. */
+  readonly sizeBytes: number
+}
+
+const LINE_BYTES = 16
+/** A part ends after a whole character, which may take three more bytes. */
+export const STRETCH_BYTES = PART_BYTES.text + 4
+
+export function wholeStretch(bytes: Buffer): Stretch {
+  return { bytes, startByte: 0, sizeBytes: bytes.length }
+}
+
+/** The last part stands for those that the value doesn't have. */
+export function partStart(format: PlainFormat, part: number, sizeBytes: number): number {
+  return Math.min(part, partCountOf(format, sizeBytes) - 1) * PART_BYTES[format]
+}
+
+function partCountOf(format: PlainFormat, sizeBytes: number): number {
+  return Math.max(1, Math.ceil(sizeBytes / PART_BYTES[format]))
+}
+
+/** Judges by the first part. */
+export function plainFormatOf({ bytes }: Stretch): PlainFormat {
+  const start = bytes.subarray(0, characterStart(bytes, PART_BYTES.text))
+  // A long text isn't edited, so it may have invisible characters and mixed line ends.
+  if (bytes.length > PART_BYTES.exact && isUtf8(start) && !start.includes(0)) return 'text'
+  return typedText(start) === undefined ? 'exact' : 'text'
+}
+
+/** @param stretch must hold the part */
+export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: number): Shown {
+  const partCount = partCountOf(format, stretch.sizeBytes)
+  const part = Math.min(wantedPart, partCount - 1)
+  const startByte = part * PART_BYTES[format]
+  const edge = (at: number): number => (format === 'hex' || at === 0 ? at - stretch.startByte : characterStart(stretch.bytes, at - stretch.startByte))
+  const bytes = stretch.bytes.subarray(edge(startByte), edge(startByte + PART_BYTES[format]))
+  const shown = { formats: [format], part, partCount }
+  const isWhole = bytes.length === stretch.sizeBytes
+  if (format === 'hex') return { ...shown, text: hexDump(bytes, startByte) }
+  if (format === 'text') {
+    const typed = typedText(bytes)
+    return { ...shown, text: typed?.text ?? bytes.toString('utf8'), editable: isWhole ? typed : undefined }
+  }
+  const text = inQuotes(bytes.toString('latin1'))
+  return { ...shown, text, editable: isWhole ? { text, as: 'exact' } : undefined }
+}
+
+/** The first place from `at` on that is not inside a character of UTF-8. */
+export function characterStart(bytes: Buffer, at: number): number {
+  let start = at
+  while (start < at + 3 && ((bytes[start] ?? 0) & 0xc0) === 0x80) start++
+  return start
+}
+
+function hexDump(bytes: Buffer, startByte: number): string {
+  const lines: string[] = []
+  for (let at = 0; at < bytes.length; at += LINE_BYTES) {
+    const line = bytes.subarray(at, at + LINE_BYTES)
+    const digits = line.toString('hex').replace(/.{4}/g, '$& ').padEnd(2.5 * LINE_BYTES)
+    lines.push(`${(startByte + at).toString(16).padStart(8, '0')}  ${digits} ${line.toString('latin1').replace(/[^ -~]/g, '.')}`)
+  }
+  return lines.join('\n')
+}

@@ -1,0 +1,51 @@
+import { isUtf8 } from 'node:buffer'
+import { asciiTrim } from '../../engine/ascii.ts'
+import type { Bytes } from '../../engine/bytes.ts'
+import { splitInlineArguments } from '../../engine/resp/inline.ts'
+import { bytesFromText } from '../../engine/text.ts'
+import type { TypedValue } from './format-data.ts'
+import { indented, inOneLine, jsonProblem } from './json-layout.ts'
+
+/** What a text field would change, or what is rewritten on the way to the page because it can't be seen. */
+const FRAGILE = /(?![\t\n])[\p{Cc}\p{Cf}\u2028\u2029\u2065\u{e0000}-\u{e007f}]/u
+const BOM = '\ufeff'
+const MOST_INDENTED_CHARS = 256 * 1024
+
+/** @returns undefined if a text field can't hold these bytes as plain text */
+export function typedText(bytes: Buffer): TypedValue | undefined {
+  if (!isUtf8(bytes)) return undefined
+  const whole = bytes.toString('utf8')
+  const hasBom = whole.startsWith(BOM)
+  const isCrlf = whole.includes('\r\n') && !/(?<!\r)\n/.test(whole)
+  const body = hasBom ? whole.slice(1) : whole
+  const text = isCrlf ? body.replaceAll('\r\n', '\n') : body
+  return FRAGILE.test(text) ? undefined : { text, as: 'text', hasBom, isCrlf }
+}
+
+/** @param typed must hold valid JSON */
+export function typedJson(typed: TypedValue): TypedValue {
+  const oneLine = (['compact', 'spaced'] as const).find((style) => inOneLine(typed.text, style) === typed.text)
+  try {
+    return { ...typed, as: 'json', oneLine, text: oneLine === undefined ? typed.text : indented(typed.text, MOST_INDENTED_CHARS) }
+  } catch {
+    // With indents it is too long for a text field, so it is edited as it is stored.
+    return { ...typed, as: 'json' }
+  }
+}
+
+/** @throws Error if the text is not what it claims to be */
+export function bytesFromTyped({ text, as, hasBom, isCrlf, oneLine }: TypedValue): Bytes {
+  if (as === 'exact') return bytesFromQuoted(text)
+  const problem = as === 'json' ? jsonProblem(text) : undefined
+  if (problem !== undefined) throw new Error(`This is not JSON: ${problem}`)
+  const laidOut = as === 'json' && oneLine !== undefined ? inOneLine(text, oneLine) : text
+  return bytesFromText((hasBom === true ? BOM : '') + (isCrlf === true ? laidOut.replace(/\r?\n/g, '\r\n') : laidOut))
+}
+
+/** Unlike a key's name, this is never taken literally: a forgotten quote would store the escapes themselves. */
+function bytesFromQuoted(text: string): Bytes {
+  const line = asciiTrim(bytesFromText(text))
+  const words = line.startsWith('"') && !line.includes('\0') ? splitInlineArguments(line) : undefined
+  if (words?.length !== 1) throw new Error('Exact bytes stand between two double quotes. Write a quote inside them as \\".')
+  return words[0]!
+}

@@ -1,0 +1,153 @@
+import { randomUUID } from 'node:crypto'
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { bytesFromExact } from '../../explorer/exact-text.ts'
+import type { TypedValue } from '../formats/format-data.ts'
+import { WHOLE_BYTES } from '../formats/limits.ts'
+import { bytesFromTyped } from '../formats/typed-value.ts'
+import { type Check, type CheckedWrite, replyIs, writeChecked, writeOnce } from './checked-write.ts'
+import { accepted, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import { rename } from './rename.ts'
+import type { Edit, EditOutcome, NewMember, Place } from './value-data.ts'
+
+const SCORE = /^[+-]?(inf|(\d+\.?\d*|\.\d+)(e[+-]?\d+)?)$/i
+
+/** @throws ValueRefusal, ConnectFailure: nothing was changed then */
+export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome> {
+  const { key } = line
+  switch (edit.kind) {
+    case 'create':
+      return create(line, edit.member, edit.ttlMs)
+    case 'add': {
+      const { checks, writes } = addition(key, edit.member)
+      return writeChecked(line, { checks: [hasType(key, edit.member.type), ...checks], writes })
+    }
+    case 'change':
+      return writeChecked(line, await change(line, edit.place, edit.version, valueOf(edit.value)))
+    case 'remove':
+      return remove(line, edit.place, edit.version)
+    case 'score': {
+      const name = bytesFromExact(edit.name)
+      return writeChecked(line, { checks: [hasType(key, 'zset'), replyIs(['ZSCORE', key, name], edit.seenScore, 'changed')], writes: [['ZADD', key, scoreOf(edit.score), name]] })
+    }
+    case 'expire':
+      return expire(line, edit.field, edit.ttlMs)
+    case 'acknowledge':
+      return writeOnce(line, ['XACK', key, bytesFromExact(edit.group), edit.id], doneIfCounted)
+    case 'rename':
+      return rename(line, bytesFromExact(edit.to))
+    case 'delete':
+      return writeOnce(line, ['UNLINK', key], doneIfCounted)
+  }
+}
+
+function create(line: KeyLine, member: NewMember, ttlMs: number | undefined): Promise<EditOutcome> {
+  const { key } = line
+  // In a transaction, the expiry is set also if the first write fails. That does no harm, for then there is no key.
+  const expiry = ttlMs === undefined ? [] : [['PEXPIRE', key, String(ttlMs)]]
+  return writeChecked(line, { checks: [replyIs(['TYPE', key], 'none', 'exists')], writes: [...addition(key, member).writes, ...expiry] })
+}
+
+function addition(key: Bytes, member: NewMember): CheckedWrite {
+  if (member.type === 'stream') return { checks: [], writes: [['XADD', key, member.id, ...member.fields.flatMap(({ name, value }) => [bytesFromExact(name), valueOf(value)])]] }
+  const value = valueOf(member.value)
+  switch (member.type) {
+    case 'string':
+      return { checks: [replyIs(['TYPE', key], 'none', 'exists')], writes: [['SET', key, value]] }
+    case 'hash':
+      return { checks: [replyIs(['HEXISTS', key, bytesFromExact(member.name)], '0', 'exists')], writes: [['HSET', key, bytesFromExact(member.name), value]] }
+    case 'list':
+      return { checks: [], writes: [[member.end === 'head' ? 'LPUSH' : 'RPUSH', key, value]] }
+    case 'set':
+      return { checks: [replyIs(['SISMEMBER', key, value], '0', 'exists')], writes: [['SADD', key, value]] }
+    case 'zset':
+      return { checks: [replyIs(['ZSCORE', key, value], undefined, 'exists')], writes: [['ZADD', key, scoreOf(member.score), value]] }
+  }
+}
+
+async function change(line: KeyLine, place: Place, version: string, value: Bytes): Promise<CheckedWrite> {
+  const { key } = line
+  if (place.type === 'stream') throw new ValueRefusal('The entries of a stream can’t be changed.')
+  if (!(parseInt(version, 10) <= WHOLE_BYTES)) throw new ValueRefusal('Only a value that was read whole can be changed.')
+  const checks = isUnchanged(key, place, version)
+  if (place.type === 'string') return { checks, writes: [['SET', key, value, 'KEEPTTL']] }
+  if (place.type === 'list') return { checks, writes: [['LSET', key, String(place.index), value]] }
+  const name = bytesFromExact(place.name)
+  if (place.type === 'hash') {
+    // HSET drops the field's expiry, so that is set again.
+    const asking = ['HPEXPIRETIME', key, 'FIELDS', '1', name]
+    const expiresAtMs = await fieldExpiry(line, asking)
+    const expiry = expiresAtMs !== undefined && expiresAtMs > 0 ? [['HPEXPIREAT', key, String(expiresAtMs), 'FIELDS', '1', name]] : []
+    return { checks: expiresAtMs === undefined ? checks : [...checks, replyIs(asking, String(expiresAtMs), 'changed')], writes: [['HSET', key, name, value], ...expiry] }
+  }
+  if (value === name) return { checks, writes: [] }
+  // The new member comes first: without its only member, the key would go, and its expiry with it.
+  if (place.type === 'set') return { checks: [...checks, replyIs(['SISMEMBER', key, value], '0', 'exists')], writes: [['SADD', key, value], ['SREM', key, name]] }
+  const score = replyBytes(await line.read(['ZSCORE', key, name])) ?? '0'
+  return { checks: [...checks, replyIs(['ZSCORE', key, name], score, 'changed'), replyIs(['ZSCORE', key, value], undefined, 'exists')], writes: [['ZADD', key, score, value], ['ZREM', key, name]] }
+}
+
+/** @returns undefined if the server has no expiry of fields */
+async function fieldExpiry(line: KeyLine, asking: Command): Promise<number | undefined> {
+  const [reply] = await line.ask(asking)
+  if (reply!.type === 'error' && /^ERR unknown command|WRONGTYPE/.test(reply!.message)) return undefined
+  return numberOf(replyItems(accepted(reply!))?.[0])
+}
+
+function remove(line: KeyLine, place: Place, version: string): Promise<EditOutcome> {
+  const { key } = line
+  if (place.type === 'string') throw new ValueRefusal('A string has no members.')
+  if (place.type === 'stream') return writeOnce(line, ['XDEL', key, place.id], doneIfCounted)
+  const checks = isUnchanged(key, place, version)
+  if (place.type !== 'list') return writeChecked(line, { checks, writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, bytesFromExact(place.name)]] })
+  // No command removes by index, and LREM would take the first of several equal items.
+  const mark = `slotscope-removed-${randomUUID()}`
+  return writeChecked(line, { checks, writes: [['LSET', key, String(place.index), mark], ['LREM', key, '1', mark]] })
+}
+
+function isUnchanged(key: Bytes, place: Exclude<Place, { type: 'stream' }>, version: string): Check[] {
+  const hasVersion = (command: Command): Check => ({ command, version, otherwise: 'changed' })
+  // The length comes first, so that a value that has become huge is not read.
+  const hasLength = (command: Command): Check => replyIs(command, String(parseInt(version, 10)), 'changed')
+  const typed = hasType(key, place.type)
+  if (place.type === 'string') return [typed, hasLength(['STRLEN', key]), hasVersion(['GET', key])]
+  if (place.type === 'list') return [typed, hasVersion(['LINDEX', key, String(place.index)])]
+  const name = bytesFromExact(place.name)
+  if (place.type === 'hash') return [typed, replyIs(['HEXISTS', key, name], '1', 'gone'), hasLength(['HSTRLEN', key, name]), hasVersion(['HGET', key, name])]
+  if (place.type === 'set') return [typed, replyIs(['SISMEMBER', key, name], '1', 'gone')]
+  return [typed, { command: ['ZSCORE', key, name], version: '', isDenied: true, otherwise: 'gone' }]
+}
+
+async function expire(line: KeyLine, field: string | undefined, ttlMs: number | undefined): Promise<EditOutcome> {
+  const { key } = line
+  if (field !== undefined) {
+    const fields = ['FIELDS', '1', bytesFromExact(field)]
+    const command = ttlMs === undefined ? ['HPERSIST', key, ...fields] : ['HPEXPIRE', key, String(ttlMs), ...fields]
+    return writeOnce(line, command, (reply) => ((numberOf(replyItems(accepted(reply))?.[0]) ?? -2) === -2 ? 'gone' : 'done'))
+  }
+  if (ttlMs !== undefined) return writeOnce(line, ['PEXPIRE', key, String(ttlMs)], doneIfCounted)
+  const outcome = await writeOnce(line, ['PERSIST', key], doneIfCounted)
+  // PERSIST also answers 0 for a key that has no expiry.
+  return outcome === 'gone' ? doneIfCounted(await line.read(['EXISTS', key])) : outcome
+}
+
+function hasType(key: Bytes, type: string): Check {
+  return replyIs(['TYPE', key], type, 'gone')
+}
+
+function doneIfCounted(reply: RespValue): EditOutcome {
+  return numberOf(accepted(reply)) === 0 ? 'gone' : 'done'
+}
+
+function scoreOf(text: string): Bytes {
+  if (!SCORE.test(text)) throw new ValueRefusal('A score is a number, such as 3, -0.5, 1e6 or inf.')
+  return text
+}
+
+function valueOf(typed: TypedValue): Bytes {
+  try {
+    return bytesFromTyped(typed)
+  } catch (error) {
+    throw new ValueRefusal((error as Error).message)
+  }
+}

@@ -1,0 +1,59 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { textFromBytes } from '../../engine/text.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+
+export type Command = readonly Bytes[]
+
+/** What was asked for can't be done, and nothing was changed. */
+export class ValueRefusal extends Error {
+  override readonly name = 'ValueRefusal'
+}
+
+/** The way to one key, wherever its slot is. */
+export class KeyLine {
+  readonly reach: Reach
+  readonly key: Bytes
+
+  constructor(reach: Reach, key: Bytes) {
+    this.reach = reach
+    this.key = key
+  }
+
+  send(commands: readonly Command[], speed?: ScanSpeed): Promise<Routed[]> {
+    return sendRouted(this.reach, commands.map((args) => ({ key: this.key, args })), { speed })
+  }
+
+  /** Errors are replies, too. */
+  async ask(...commands: Command[]): Promise<RespValue[]> {
+    return (await this.send(commands)).map(({ reply }) => reply)
+  }
+
+  /** @throws ValueRefusal if the reply is an error */
+  async read(command: Command): Promise<RespValue> {
+    return accepted((await this.ask(command))[0]!)
+  }
+}
+
+/** @throws ValueRefusal if the reply is an error */
+export function accepted(reply: RespValue): RespValue {
+  if (reply.type !== 'error') return reply
+  if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal('The key has another type by now.')
+  if (reply.message.startsWith('TRYAGAIN')) throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
+  throw new ValueRefusal(textFromBytes(reply.message.replace(/ script: [\da-f]{40}, on @user_script.*$/, '')))
+}
+
+export function numberOf(reply: RespValue | undefined): number | undefined {
+  return reply?.type === 'integer' ? Number(reply.value) : undefined
+}
+
+export function bytesOf(reply: RespValue | undefined): Bytes {
+  return replyBytes(reply) ?? ''
+}
+
+/** Whether the script was not run because this user or this server runs none. */
+export function lacksScripts(reply: RespValue): boolean {
+  return reply.type === 'error' && /^(NOPERM|ERR unknown command|EVAL_RO was not sent)/.test(reply.message)
+}

@@ -1,0 +1,113 @@
+import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Shown, TypedValue } from '../formats/format-data.ts'
+
+/* Names of keys, fields, members, groups and consumers are written by `exactText`. */
+
+export type CollectionType = 'hash' | 'list' | 'set' | 'zset' | 'stream'
+
+/** A fact is undefined if the server doesn't tell it to this user. */
+export interface KeyHead {
+  /** As TYPE says it: `none` if there is no such key. */
+  readonly type: string
+  readonly encoding: string | undefined
+  /** Undefined without cluster mode. */
+  readonly slot: number | undefined
+  readonly node: NodeLabel
+  readonly memoryBytes: number | undefined
+  /** The bytes of a string, or the members of a collection. */
+  readonly length: number | undefined
+  /** -1 if it never expires. */
+  readonly ttlMs: number | undefined
+}
+
+/** Where a value is in its key. */
+export type Place =
+  | { readonly type: 'string' }
+  | { readonly type: 'hash' | 'set' | 'zset'; readonly name: string }
+  | { readonly type: 'list'; readonly index: number }
+  | { readonly type: 'stream'; readonly id: string; readonly fieldIndex: number }
+
+export interface MemberRow {
+  /** Undefined if the name is too long to be sent, so that the member can't be opened. */
+  readonly place: Place | undefined
+  /** The start of the field or member; the index or the id. */
+  readonly label: string
+  /** The start of the value or of the entry's fields; the score. */
+  readonly preview: string
+  readonly sizeBytes: number
+  /** Of a hash's field that expires. */
+  readonly ttlMs?: number | undefined
+}
+
+export interface MemberPage {
+  readonly rows: readonly MemberRow[]
+  /** The cursor of the next page. A search may have one although it has found nothing yet. */
+  readonly next: string | undefined
+}
+
+export interface OpenedValue extends Shown {
+  readonly sizeBytes: number
+  /** An edit names the version that it started from. Empty for a long string, which is not edited. */
+  readonly version: string
+  readonly canBeSaved: boolean
+  readonly score?: string | undefined
+  /** Of a hash's field: -1 if it never expires, undefined if the server has no expiry of fields. */
+  readonly ttlMs?: number | undefined
+  /** The first ones of a stream's entry. */
+  readonly fieldNames?: readonly string[] | undefined
+}
+
+export interface ValuePiece {
+  readonly base64: string
+  /** Of the whole value, after this piece was read. */
+  readonly sizeBytes: number
+  readonly version: string
+}
+
+export interface StreamGroup {
+  readonly name: string
+  readonly consumerCount: number
+  readonly pendingCount: number
+  readonly lastDeliveredId: string
+  /** Undefined where the server can't tell, as after entries were deleted. */
+  readonly lag: number | undefined
+}
+
+export interface StreamGroups {
+  /** The first ones. */
+  readonly groups: readonly StreamGroup[]
+  readonly groupCount: number
+}
+
+export interface GroupDetail {
+  /** Those with the most pending entries. */
+  readonly consumers: readonly { readonly name: string; readonly pendingCount: number; readonly idleMs: number }[]
+  readonly consumerCount: number
+  readonly pending: readonly { readonly id: string; readonly consumer: string; readonly idleMs: number; readonly deliveryCount: number }[]
+  readonly next: string | undefined
+}
+
+export type NewMember =
+  | { readonly type: 'string' | 'set'; readonly value: TypedValue }
+  | { readonly type: 'hash'; readonly name: string; readonly value: TypedValue }
+  | { readonly type: 'list'; readonly end: 'head' | 'tail'; readonly value: TypedValue }
+  | { readonly type: 'zset'; readonly score: string; readonly value: TypedValue }
+  | { readonly type: 'stream'; readonly id: string; readonly fields: readonly { readonly name: string; readonly value: TypedValue }[] }
+
+export type Edit =
+  | { readonly kind: 'create'; readonly member: NewMember; readonly ttlMs?: number | undefined }
+  | { readonly kind: 'add'; readonly member: NewMember }
+  | { readonly kind: 'change'; readonly place: Place; readonly version: string; readonly value: TypedValue }
+  | { readonly kind: 'remove'; readonly place: Place; readonly version: string }
+  | { readonly kind: 'score'; readonly name: string; readonly seenScore: string; readonly score: string }
+  /** Without a time, the key or its field never expires. */
+  | { readonly kind: 'expire'; readonly field?: string | undefined; readonly ttlMs?: number | undefined }
+  | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
+  | { readonly kind: 'rename'; readonly to: string }
+  | { readonly kind: 'delete' }
+
+/**
+ * After `changed`, `exists` and `gone`, nothing was written. `unknown`: the answer was lost. `both`: a rename has made its copy, but
+ * has left the old key.
+ */
+export type EditOutcome = 'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'both'
