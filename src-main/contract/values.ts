@@ -36,7 +36,7 @@ const member = v.variant('type', [
   v.object({ type: v.literal('hash'), name, value }),
   v.object({ type: v.literal('list'), end: v.picklist(['head', 'tail']), value }),
   v.object({ type: v.literal('zset'), score: short, value }),
-  v.object({ type: v.literal('stream'), id: v.pipe(v.string(), v.regex(/^(\*|\d{1,20}(-(\d{1,20}|\*))?)$/)), fields: v.pipe(v.array(v.object({ name, value })), v.minLength(1), v.maxLength(100), v.readonly()) }),
+  v.object({ type: v.literal('stream'), id: v.pipe(v.string(), v.regex(/^(\*|\d{1,20}(-(\d{1,20}|\*))?)$/)), fields: v.pipe(v.array(v.object({ name, value })), v.minLength(1), v.maxLength(100)) }),
 ])
 
 const edit = v.variant('kind', [

@@ -20,5 +20,6 @@ export const VALUES: readonly Rule[] = [
   [/^it takes more than ([\d.]+) s$/, (seconds) => `耗时超过 ${seconds} 秒`],
   [/^it is damaged or has another format$/, '数据已损坏，或者是另一种格式'],
   [/^it is not UTF-8$/, '它不是 UTF-8'],
+  [/^references and enums of PHP /, '无法读取 PHP 的引用和枚举'],
   [/^it needs a dictionary$/, '需要压缩字典'],
 ]

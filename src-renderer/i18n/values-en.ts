@@ -48,6 +48,7 @@ export const valuesEn = {
     empty: 'The value is empty.',
     copyValue: 'Copy what is shown',
     copyPart: 'Copy this part',
+    inParts: 'Shown in parts.',
     capped: 'Shown in parts, and too long to edit.',
     part: 'Part',
     previous: 'Previous',

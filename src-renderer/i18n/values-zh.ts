@@ -50,6 +50,7 @@ export const valuesZh: typeof valuesEn = {
     empty: '值为空。',
     copyValue: '复制显示的内容',
     copyPart: '复制这一段',
+    inParts: '分段显示。',
     capped: '内容较长，分段显示，不能编辑。',
     part: '段',
     previous: '上一页',

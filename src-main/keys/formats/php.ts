@@ -17,10 +17,19 @@ const ANY_CLASS = new Proxy({}, {
 })
 
 export function phpOutline(bytes: Buffer): string {
-  // PHP's strings are bytes, and need not be UTF-8.
-  return outline(unserialize(bytes, ANY_CLASS, { encoding: 'binary' }), (value) => {
+  return outline(read(bytes), (value) => {
     if (typeof value === 'string') return inQuotes(value)
     if (typeof value !== 'object' || value === null || !(CLASS_NAME in value)) return undefined
     return { name: exactText(String(value[CLASS_NAME])), pairs: Object.entries(value) }
   })
+}
+
+function read(bytes: Buffer): unknown {
+  try {
+    // PHP's strings are bytes, and need not be UTF-8.
+    return unserialize(bytes, ANY_CLASS, { encoding: 'binary' })
+  } catch (error) {
+    const afterType = /^Unknown type at index (\d+)/.exec((error as Error).message)?.[1]
+    throw afterType !== undefined && /^[rRE]:/.test(bytes.toString('latin1', Number(afterType) - 2)) ? new Error('references and enums of PHP can’t be read') : error
+  }
 }

@@ -72,7 +72,7 @@ class ExactReader extends pickleparser.BufferReader {
   }
 
   #valueAfter(opcode: number): unknown {
-    if (opcode === LONG1 || opcode === LONG4) return signedNumber(this.bytes(opcode === LONG1 ? super.byte() : this.uint32()))
+    if (opcode === LONG1 || opcode === LONG4) return signedNumber(Buffer.from(this.bytes(opcode === LONG1 ? super.byte() : this.uint32())))
     if (opcode !== INT && opcode !== LONG && opcode !== UNICODE) return undefined
     let line = ''
     for (let byte = super.byte(); byte !== 0x0a; byte = super.byte()) line += String.fromCharCode(byte)
@@ -81,9 +81,9 @@ class ExactReader extends pickleparser.BufferReader {
   }
 }
 
-function signedNumber(bytes: Uint8Array): bigint {
+function signedNumber(bytes: Buffer): bigint {
   if (bytes.length > LONGEST_NUMBER_BYTES) throw new Error('a number is too long')
-  return BigInt.asIntN(8 * bytes.length, BigInt(`0x0${Buffer.from(bytes).reverse().toString('hex')}`))
+  return BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.reverse().toString('hex')}`))
 }
 
 /** Nothing is imported or called: a name becomes a function that only makes a {@link Call}. */

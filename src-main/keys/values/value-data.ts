@@ -92,7 +92,7 @@ export type NewMember =
   | { readonly type: 'hash'; readonly name: string; readonly value: TypedValue }
   | { readonly type: 'list'; readonly end: 'head' | 'tail'; readonly value: TypedValue }
   | { readonly type: 'zset'; readonly score: string; readonly value: TypedValue }
-  | { readonly type: 'stream'; readonly id: string; readonly fields: readonly { readonly name: string; readonly value: TypedValue }[] }
+  | { readonly type: 'stream'; readonly id: string; readonly fields: { readonly name: string; readonly value: TypedValue }[] }
 
 export type Edit =
   | { readonly kind: 'create'; readonly member: NewMember; readonly ttlMs?: number | undefined }

@@ -23,7 +23,8 @@
   let isBusy = $state(false)
   const isExplained = $derived((result?.outcome === 'changed' && rival !== undefined) || (result?.outcome === 'gone' && current === null))
   const problem = $derived(isExplained ? undefined : app.values.problemOf(result))
-  const canSave = $derived(!isBusy && !isReadOnly && current !== null && (rival?.partCount ?? 1) === 1)
+  const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && rival.editable === undefined)
+  const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
 
   async function save() {
     if (draft === undefined || !canSave) return
@@ -54,7 +55,7 @@
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
   <textarea class="input mono" aria-label={words.value} spellcheck="false" readonly={isBusy} data-testid="value-draft" value={draft.text} oninput={(event) => (open.draft = { ...draft, text: event.currentTarget.value })} onkeydown={saveOnEnter} {@attach (area) => { area.setSelectionRange(0, 0); if (document.activeElement === document.body) area.focus() }}></textarea>
   {#if rival}
-    <p class="value-note" role="alert" data-testid="value-conflict">{draft.place.type === 'list' ? words.conflictInList : words.conflict}{rival.partCount > 1 ? ` ${words.tooLongToEdit}` : ''}</p>
+    <p class="value-note" role="alert" data-testid="value-conflict">{draft.place.type === 'list' ? words.conflictInList : words.conflict}{isRivalCapped ? ` ${words.tooLongToEdit}` : ''}</p>
     <LongText text={rival.text} label={words.now} />
   {:else if draft.original.as === 'exact' || draft.original.oneLine}
     <p class="value-faint hint">{draft.original.oneLine ? words.oneLineHint : words.exactHint}</p>

@@ -60,7 +60,7 @@
   {:else}
     <p class="value-bar value-faint">{words.none}</p>
   {/if}
-  <Pager bind:cursors {next} isLoading={latest.isLoading} rowCount={pending.length} />
+  <Pager {cursors} onturn={(turned) => (cursors = turned)} {next} isLoading={latest.isLoading} rowCount={pending.length} />
 {/if}
 
 {#if askedId !== undefined}

@@ -4,6 +4,7 @@
   import type { MemberForm } from '../../model/member-form.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
+  // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
   let { type, form = $bindable() }: { type: NewMember['type']; form: MemberForm } = $props()
   const app = getApp()
   const words = $derived(app.messages.values)

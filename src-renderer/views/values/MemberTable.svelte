@@ -90,7 +90,7 @@
   </table>
   {#if rows.length === 0 && !latest.failure}<p class="value-bar value-faint" role="status">{latest.isLoading ? words.loading : words.nothingFound}</p>{/if}
 </div>
-<Pager bind:cursors next={latest.value?.next} isLoading={latest.isLoading} rowCount={rows.length} />
+<Pager {cursors} onturn={(turned) => (cursors = turned)} next={latest.value?.next} isLoading={latest.isLoading} rowCount={rows.length} />
 
 {#if isAdding}
   <EditDialog title={words.addTitles[type]} action={words.add} run={() => open.edit({ kind: 'add', member: memberOf(type, form) }, () => (form = emptyMemberForm()))} onclose={() => (isAdding = false)}>

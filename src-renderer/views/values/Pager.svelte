@@ -7,8 +7,9 @@
     next: string | undefined
     isLoading: boolean
     rowCount: number
+    onturn: (cursors: readonly (string | undefined)[]) => void
   }
-  let { cursors = $bindable(), next, isLoading, rowCount }: Props = $props()
+  const { cursors, next, isLoading, rowCount, onturn }: Props = $props()
   const app = getApp()
   const words = $derived(app.messages.values)
 </script>
@@ -16,8 +17,8 @@
 {#if cursors.length > 1 || next !== undefined}
   <div class="value-bar">
     <span class="rest value-faint" data-testid="members-page">{isLoading ? words.loading : words.page(cursors.length, rowCount)}</span>
-    <button type="button" class="button" disabled={cursors.length === 1} onclick={() => (cursors = cursors.slice(0, -1))}>{words.previous}</button>
-    <button type="button" class="button" disabled={next === undefined} data-testid="members-next" onclick={() => isLoading || (cursors = [...cursors, next])}>{words.next}</button>
+    <button type="button" class="button" disabled={cursors.length === 1} onclick={() => onturn(cursors.slice(0, -1))}>{words.previous}</button>
+    <button type="button" class="button" disabled={next === undefined} data-testid="members-next" onclick={() => isLoading || onturn([...cursors, next])}>{words.next}</button>
   </div>
 {/if}
 

@@ -79,7 +79,7 @@
   {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
   {#if opened.partCount > 1}
     <div class="value-bar foot" data-testid="value-parts">
-      <span class="rest value-faint">{words.capped}</span>
+      <span class="rest value-faint">{opened.editable ? words.inParts : words.capped}</span>
       <button type="button" class="icon-button back" aria-label={words.previous} title={words.previous} disabled={opened.part === 0} onclick={() => turnTo(opened.part - 1)}><Icon name="arrow" size={14} /></button>
       <input class="input" type="number" min="1" max={opened.partCount} aria-label={words.part} value={opened.part + 1} data-testid="value-part" onchange={(event) => turnTo(event.currentTarget.valueAsNumber - 1)} />
       <span class="value-faint">/ {formatCount(opened.partCount)}</span>
