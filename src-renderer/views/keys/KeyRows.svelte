@@ -100,8 +100,7 @@
 >
   <div class="content" style:height="{scrollHeightPx(list)}px">
     <div class="rows" style:translate="0 {scrollTopPx - abovePx + inSight.first * ROW_HEIGHT_PX}px">
-      {#each { length: inSight.end - inSight.first }, at}
-        {@const index = inSight.first + at}
+      {#each Array.from({ length: inSight.end - inSight.first }, (_, at) => inSight.first + at) as index (index)}
         {@const row = results.rowAt(index)}
         <div class="row" class:active={index === active} id="{id}-{index}" role="treeitem" data-index={index} data-testid={row && `${row.kind}-row`} aria-level={(row?.depth ?? 0) + 1} aria-expanded={row?.kind === 'folder' ? row.isOpen : undefined} aria-selected={row?.kind === 'key' && row.name !== undefined && row.name === app.keys.opened} style:height="{ROW_HEIGHT_PX}px">
           {#if row === undefined}…{:else}<KeyLine {row} facts={row.kind === 'key' && row.name !== undefined ? results.facts[row.name] : undefined} />{/if}
@@ -117,6 +116,7 @@
     overflow: hidden auto;
     outline: 0;
     overflow-anchor: none;
+    contain: strict;
   }
 
   .scroller[aria-busy='true'],
@@ -133,8 +133,8 @@
     align-items: center;
     gap: 6px;
     padding: 0 var(--space-3) 0 var(--space-2);
-    overflow: hidden;
     cursor: pointer;
+    contain: strict;
   }
 
   .row:hover {
