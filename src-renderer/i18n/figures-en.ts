@@ -8,7 +8,7 @@ export const figuresEn = {
     silence: {
       unanswered: (detail: string) => `No answer (${detail}):`,
       refused: (command: string, message: string) => `${command} was refused (${message}):`,
-      foreign: 'Not asked, because they are on other machines than the one you connected to:',
+      foreign: 'Not asked (another machine than the one you connected to):',
     },
     table: {
       node: 'Node',
@@ -50,7 +50,7 @@ export const figuresEn = {
       nodes: 'Nodes',
       roles: { all: 'All', primary: 'Primaries', replica: 'Replicas' },
       pause: 'Pause',
-      resume: 'Go on',
+      resume: 'Resume',
       moment: 'Moment',
       saveHistory: 'Save history',
       valuesAt: (time: string) => `Values at ${time}`,
@@ -71,9 +71,9 @@ export const figuresEn = {
     slow: {
       took: 'Took',
       threshold: 'Threshold',
-      from: (threshold: string) => `Commands from ${threshold} on are logged by`,
+      from: (threshold: string) => `Commands that take ${threshold} or more are logged on`,
       off: 'The slow log is off on',
-      untold: 'The threshold is not told by',
+      untold: 'The threshold is unknown on',
       turnOn: 'To turn it on, type this into a terminal:',
       empty: 'No slow commands',
       cut: (shown: string, all: string) => `These are the newest ${shown} of ${all} entries.`,
@@ -81,8 +81,8 @@ export const figuresEn = {
     latency: {
       event: 'Event',
       worst: 'Worst so far',
-      from: (threshold: string) => `Events from ${threshold} on are recorded by`,
-      off: 'latency-monitor-threshold is 0, so nothing is recorded by',
+      from: (threshold: string) => `Events that take ${threshold} or more are recorded on`,
+      off: 'Nothing is recorded, because latency-monitor-threshold is 0 on',
       empty: 'No latency events',
     },
     clients: {
@@ -100,7 +100,7 @@ export const figuresEn = {
     },
     commands: {
       calls: 'Calls',
-      total: 'Time in all',
+      total: 'Total time',
       share: 'Share',
       mean: 'Mean',
       p50: 'Median',
@@ -115,9 +115,9 @@ export const figuresEn = {
       what: 'Big',
       size: 'Size',
       kinds: { requests: 'request', replies: 'reply' },
-      from: (request: string, reply: string) => `Requests (threshold: ${request}) and replies (threshold: ${reply}) are logged by`,
+      from: (request: string, reply: string) => `Requests (threshold: ${request}) and replies (threshold: ${reply}) are logged on`,
       off: 'off',
-      unable: 'Only Valkey from 8.1 on logs big requests and replies (COMMANDLOG). This can’t be told by',
+      unable: 'Only Valkey 8.1 and later log big requests and replies (COMMANDLOG). That log is missing on',
       empty: 'No big commands',
       emptyUnable: 'These servers keep no log of big commands',
     },

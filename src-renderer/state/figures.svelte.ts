@@ -14,6 +14,7 @@ export class Figures {
   isSaving = $state(false)
   readonly #around: Surroundings
   #charts: FigureCharts | undefined
+  #endCharts: (() => void) | undefined
 
   constructor(around: Surroundings) {
     this.#around = around
@@ -21,8 +22,12 @@ export class Figures {
 
   /** Only those of the last connection are kept, for the services have the history of all. */
   chartsOf(connectionId: string): FigureCharts {
-    if (this.#charts?.connectionId !== connectionId) this.#charts = new FigureCharts(this.#around.bridge, connectionId)
-    return this.#charts
+    if (this.#charts?.connectionId !== connectionId) {
+      this.#endCharts?.()
+      // Derived values stop with the effect in which they were made, and these must outlive the page that asks for them.
+      this.#endCharts = $effect.root(() => void (this.#charts = new FigureCharts(this.#around.bridge, connectionId)))
+    }
+    return this.#charts!
   }
 
   /** Saves rows as a CSV file. They are taken in portions, so a long table needs no long task. */

@@ -68,7 +68,8 @@ export class Sampler {
   async glance(): Promise<Glance> {
     await this.#look('glance')
     const nodes = serversOf(this.#reach)
-    const rounds = this.#ring.last(TRAIL_LENGTH)
+    // A sum without the nodes that are only late would look like a drop.
+    const rounds = this.#ring.last(TRAIL_LENGTH).slice(0, nodes.some((node) => this.#isOnlyLate(node)) ? -1 : undefined)
     const newest = rounds.at(-1)
     const answered = nodes.filter((node) => newest?.of(formatAddress(node)))
     const alerts = answered.flatMap((node) => {
@@ -185,10 +186,17 @@ export class Sampler {
     return { node, maxBytes: now && amount(now, 'maxmemory'), sharesProcess: now?.fields.get('server_name') === 'slotscope' }
   }
 
+  /** It answered in the round before the newest, and may still answer in that one. */
+  #isOnlyLate(node: NodeLabel): boolean {
+    const [before, newest] = this.#ring.last(2)
+    const state = this.#states.get(formatAddress(node))
+    return newest !== undefined && state?.isAsked === true && state.round === before
+  }
+
   #silenceOf(node: NodeLabel): Silence | undefined {
     const [newest] = this.#ring.last(1)
     const address = formatAddress(node)
-    if (newest?.places.has(address) !== true || newest.of(address) !== null) return undefined
+    if (newest?.places.has(address) !== true || newest.of(address) !== null || this.#isOnlyLate(node)) return undefined
     return { ...(this.#states.get(address)?.silence ?? late(node)), node }
   }
 }

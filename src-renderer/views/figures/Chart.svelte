@@ -143,7 +143,7 @@
 
   .picture {
     position: relative;
-    height: clamp(96px, 16vh, 240px);
+    height: clamp(96px, 18vh, 240px);
   }
 
   .canvas {

@@ -154,6 +154,11 @@
     padding-left: 10px;
   }
 
+  td:last-child,
+  th:last-child button {
+    padding-right: 10px;
+  }
+
   td :global(.node-tag) {
     vertical-align: middle;
   }
@@ -164,6 +169,11 @@
 
   .number {
     text-align: right;
+  }
+
+  td.number + td:not(.number),
+  th.number + th:not(.number) button {
+    padding-left: var(--space-4);
   }
 
   .wraps {
