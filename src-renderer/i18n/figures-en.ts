@@ -37,10 +37,12 @@ export const figuresEn = {
     },
     charts: {
       titles: { ops: 'Operations/s', memory: 'Memory', clients: 'Clients', hits: 'Hit rate', lag: 'Replica lag', cpu: 'Processor', network: 'Network', evictions: 'Evictions/s' },
+      headings: { ops: 'Ops/s', hits: 'Hits', lag: 'Lag', evictions: 'Evicted/s' },
       processTitle: 'Processor (process)',
       nothing: 'Not known',
       noReads: 'No key was looked up',
       noReplicas: 'No replica is shown',
+      each: 'each',
       highest: 'highest',
       lowest: 'lowest',
       picture: (title: string) => `${title}: a line for each node. The table below has the values.`,

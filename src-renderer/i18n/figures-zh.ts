@@ -37,10 +37,12 @@ export const figuresZh: typeof figuresEn = {
     },
     charts: {
       titles: { ops: '操作数/秒', memory: '内存', clients: '客户端', hits: '命中率', lag: '副本落后', cpu: '处理器', network: '网络', evictions: '淘汰数/秒' },
+      headings: { ops: '操作/秒', hits: '命中率', lag: '落后', evictions: '淘汰/秒' },
       processTitle: '处理器（整个进程）',
       nothing: '未知',
       noReads: '没有查找过键',
       noReplicas: '没有显示副本',
+      each: '均为',
       highest: '最高',
       lowest: '最低',
       picture: (title) => `${title}：每个节点一条线。数值见下方表格。`,

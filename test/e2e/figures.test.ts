@@ -102,7 +102,7 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)('the fig
   it('hostile names stay text in the slow log, among the clients and in their files', { timeout: 120_000 }, async () => {
     await nodes[0]!.config('SET', 'slowlog-log-slower-than', '0')
     await nodes[0]!.set(KEY, Buffer.from([0xff, 0, 10]))
-    await nodes[0]!.mset(Array.from({ length: 12 }, (_, at) => [`{b}basket:${at}`, 'apples and pears']).flat())
+    await nodes[0]!.mset(Array.from({ length: 12 }, (_, at) => [`{b}basket:${at}`, 'apples, pears']).flat())
     await nodes[0]!.config('SET', 'slowlog-log-slower-than', '-1')
     await open('slow')
     await lookAt('slow')

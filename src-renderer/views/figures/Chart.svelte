@@ -9,9 +9,11 @@
   import type { FigureCharts } from '../../state/figure-charts.svelte.ts'
   import type { Plot } from './plot.ts'
 
-  const { kind, charts, title }: { kind: ChartKind; charts: FigureCharts; title: string } = $props()
+  /** `isOfProcess`: the figure is that of a process which several nodes may share. */
+  const { kind, charts, isOfProcess }: { kind: ChartKind; charts: FigureCharts; isOfProcess: boolean } = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.charts)
+  const title = $derived(isOfProcess ? text.processTitle : text.titles[kind.id])
   const EDGES_PX = { top: 8, right: 22, bottom: 22, left: 52 }
   const POINTS_A_CHART = 6000
   const LEAST_POINTS = 30
@@ -68,8 +70,10 @@
 
 <figure data-testid="chart-{kind.id}">
   <figcaption>
-    <strong>{title}</strong>
-    {#if values[0]}
+    <strong class="truncate">{title}</strong>
+    {#if values[0] && (isOfProcess || (values.length > 1 && values[0].value === values.at(-1)?.value))}
+      <span>{#if !isOfProcess}<span class="each">{text.each}</span>{/if}{kind.format(values[0].value)}</span>
+    {:else if values[0]}
       {@const { node, value } = values[0]}
       <span class="worst" title="{kind.isLowBad ? text.lowest : text.highest}: {addressOf(node)}" data-testid="chart-worst">
         {#if values.length > 1}<span class="which">{kind.isLowBad ? text.lowest : text.highest}</span>{/if}
@@ -131,6 +135,11 @@
     gap: 5px;
   }
 
+  .each {
+    margin-right: 5px;
+  }
+
+  .each,
   .which {
     color: var(--ink-faint);
   }

@@ -48,7 +48,7 @@
       </div>
       <Silences silences={charts.seen.silences} nodeCount={charts.seen.nodes.length} />
       <div class="charts">
-        {#each CHARTS as kind (kind.id)}<Chart {kind} {charts} title={kind.id === 'cpu' && sharesProcess ? text.processTitle : text.titles[kind.id]} />{/each}
+        {#each CHARTS as kind (kind.id)}<Chart {kind} {charts} isOfProcess={kind.id === 'cpu' && sharesProcess} />{/each}
       </div>
       <ValuesTable {charts} />
       <Remark text={text.cost(Math.round(charts.seen.everyMs / 1000))} />

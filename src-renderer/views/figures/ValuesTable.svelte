@@ -19,16 +19,16 @@
   const figure = (id: FigureName, title: string, format: (value: number) => string, unit = ''): Column<Row> => ({ id, title, kind: 'number', of: ({ figures }) => figures?.[id], format, unit })
   const columns = $derived<Column<Row>[]>([
     { ...nodeColumn<Row>(table), mark: ({ figures }) => (figures === null ? text.silent : undefined) },
-    figure('opsPerS', text.titles.ops, formatRate),
+    figure('opsPerS', text.headings.ops, formatRate),
     figure('usedBytes', text.titles.memory, formatBytes, units.bytes),
     { id: 'limit', title: text.limit, kind: 'number', of: ({ maxBytes }) => maxBytes, format: (maxBytes) => (maxBytes === 0 ? text.noLimit : formatBytes(maxBytes)), unit: units.bytes },
     figure('clientCount', text.titles.clients, formatCount),
-    figure('hitShare', text.titles.hits, formatShare, units.share),
-    figure('lagBytes', text.titles.lag, formatBytes, units.bytes),
+    figure('hitShare', text.headings.hits, formatShare, units.share),
+    figure('lagBytes', text.headings.lag, formatBytes, units.bytes),
     { ...figure('cpuShare', text.titles.cpu, formatShare, units.cores), mark: ({ sharesProcess, figures }) => (sharesProcess && figures?.cpuShare !== undefined ? text.process : undefined) },
     figure('inBytesPerS', text.in, formatByteRate, units.bytesPerS),
     figure('outBytesPerS', text.out, formatByteRate, units.bytesPerS),
-    figure('evictionsPerS', text.titles.evictions, formatRate),
+    figure('evictionsPerS', text.headings.evictions, formatRate),
   ])
   const rowsAt = (round: KeptRound | undefined, nodes: readonly WatchedNode[]): Row[] => nodes.map((watched) => ({ ...watched, atMs: round?.atMs, figures: figuresAt(round, addressOf(watched.node)) }))
 

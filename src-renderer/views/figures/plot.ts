@@ -73,7 +73,7 @@ export class Plot {
         y: { range: (_plot, _least, most) => [0, id === 'hits' ? 1 : Math.max(leastTop, (most ?? 0) * 1.1)] },
       },
       axes: [
-        { ...axis, size: edgesPx.bottom, space: 64, incrs: TIME_STEPS_MS, values: (_plot, times, _axis, _space, stepMs) => times.map((atMs) => formatTimeOfDay(atMs).slice(0, stepMs < 60_000 ? 8 : 5)) },
+        { ...axis, size: edgesPx.bottom, space: 56, incrs: TIME_STEPS_MS, values: (_plot, times, _axis, _space, stepMs) => times.map((atMs) => formatTimeOfDay(atMs).slice(0, stepMs < 60_000 ? 8 : 5)) },
         { ...axis, size: edgesPx.left, space: 22, ...(unit === 'bytes' ? { incrs: BYTE_STEPS } : {}), values: (_plot, values) => values.map((value) => formatAxisValue(value, unit)) },
       ],
       series: [{}, ...nodes.map(lineOf)],
