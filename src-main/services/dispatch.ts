@@ -7,7 +7,7 @@ import { safePayload } from './safe-payload.ts'
 import type { Call, CallerScope, CallTable } from './call-table.ts'
 
 /** Answers that must not be changed by {@link safePayload}: they contain only the page's own input with offsets into it, or a file to save. */
-const ECHOES: ReadonlySet<CallName> = new Set<CallName>(['slot.lookup', 'lab.crc', 'profile.export', 'bulk.report', 'figures.csv'])
+const ECHOES: ReadonlySet<CallName> = new Set<CallName>(['slot.lookup', 'lab.crc', 'profile.export', 'bulk.report', 'figures.csv', 'sizes.export', 'pubsub.export', 'monitor.export'])
 
 /**
  * Checks the name and argument of a call, and runs it. No other place checks them.

@@ -1,7 +1,98 @@
+import { Refusal } from '../contract/errors.ts'
 import type { ListeningAnswers } from '../contract/listening.ts'
-import type { CallTable } from './call-table.ts'
+import { bytesFromExact } from '../explorer/exact-text.ts'
+import { activeChannels } from '../figures/listening/active-channels.ts'
+import { lineCsv } from '../figures/listening/line-csv.ts'
+import { MonitorRun } from '../figures/listening/monitor-run.ts'
+import { publish } from '../figures/listening/publish.ts'
+import { MOST_SUBSCRIPTIONS, Subscriber } from '../figures/listening/subscriber.ts'
+import type { CallerScope, CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
-export function listeningCalls(_grounds: Grounds): CallTable<keyof ListeningAnswers> {
-  return {}
+type Calls<Area extends string> = CallTable<Extract<keyof ListeningAnswers, `${Area}.${string}`>>
+
+export function listeningCalls(grounds: Grounds): CallTable<keyof ListeningAnswers> {
+  return { ...pubSubCalls(grounds), ...monitorCalls(grounds) }
+}
+
+function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
+  const { connections, log } = grounds
+  const subscribers = new Listeners<Subscriber>(grounds)
+  const subscriberOf = (connectionId: string, caller: CallerScope): Subscriber =>
+    subscribers.get(connectionId, caller) ?? subscribers.set(connectionId, caller, new Subscriber(connections.get(connectionId).reach, (failure) => log(`a subscription failed: ${String(failure)}`)))
+
+  return {
+    'pubsub.subscribe': ({ connectionId, kind, name }, caller) => {
+      if (!subscriberOf(connectionId, caller).subscribe(kind, bytesFromExact(name))) throw new Refusal('REFUSED', `at most ${MOST_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`)
+      return null
+    },
+    'pubsub.unsubscribe': ({ connectionId, kind, name }, caller) => subscriberOf(connectionId, caller).unsubscribe(kind, bytesFromExact(name)) ?? null,
+    'pubsub.read': ({ connectionId, ...place }, caller) => subscriberOf(connectionId, caller).read(place),
+    'pubsub.clear': ({ connectionId }, caller) => subscriberOf(connectionId, caller).ring.clear() ?? null,
+    'pubsub.export': async ({ connectionId, filter }, caller) => ({ text: await lineCsv(subscriberOf(connectionId, caller).ring.kept, 'message', filter) }),
+    'pubsub.channels': ({ connectionId, pattern }) => activeChannels(connections.get(connectionId).reach, bytesFromExact(pattern)),
+    'pubsub.publish': async ({ connectionId, kind, name, message }) => {
+      const { reach } = connections.get(connectionId)
+      if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a message reaches applications, so a read-only connection sends none')
+      const outcome = await publish(reach, kind, bytesFromExact(name), bytesFromExact(message))
+      if (typeof outcome === 'string') throw new Refusal('REFUSED', outcome)
+      return outcome
+    },
+  }
+}
+
+function monitorCalls(grounds: Grounds): Calls<'monitor'> {
+  const { connections, log } = grounds
+  const runs = new Listeners<MonitorRun>(grounds)
+
+  return {
+    'monitor.nodes': ({ connectionId }) => connections.get(connectionId).reach.nodes,
+    'monitor.start': ({ connectionId, nodeIds, durationS, filter }, caller) => {
+      const { reach } = connections.get(connectionId)
+      const wanted = new Set(nodeIds)
+      const nodes = reach.nodes.filter(({ nodeId }) => wanted.has(nodeId))
+      if (nodes.length < wanted.size) throw new Refusal('NOT_FOUND', 'one of the chosen nodes is no longer there')
+      const run = runs.set(connectionId, caller, new MonitorRun(reach, nodes, durationS))
+      run.filterBy(filter)
+      run.run().catch((failure: unknown) => log(`MONITOR failed: ${String(failure)}`))
+      return null
+    },
+    'monitor.stop': ({ connectionId }, caller) => runs.get(connectionId, caller)?.stop() ?? null,
+    'monitor.filter': ({ connectionId, filter }, caller) => runs.get(connectionId, caller)?.filterBy(filter) ?? null,
+    'monitor.read': ({ connectionId, ...place }, caller) => runs.get(connectionId, caller)?.read(place) ?? null,
+    'monitor.clear': ({ connectionId }, caller) => runs.get(connectionId, caller)?.ring.clear() ?? null,
+    'monitor.export': async ({ connectionId, table, filter }, caller) => {
+      const run = runs.get(connectionId, caller)
+      if (run === undefined) throw new Refusal('NOT_FOUND', 'MONITOR has not run yet')
+      return { text: await run.csv(table, filter) }
+    },
+  }
+}
+
+/** One listener for each page and connection. It is stopped when either goes, or when another takes its place. */
+class Listeners<T extends { stop(): void }> {
+  readonly #connections: Grounds['connections']
+  readonly #all = new Map<string, { readonly sessionId: string; readonly listener: T; end(): void }>()
+
+  constructor({ connections, onPageClosed }: Grounds) {
+    this.#connections = connections
+    onPageClosed((sessionId) => this.#all.forEach((each) => each.sessionId === sessionId && each.end()))
+  }
+
+  get(connectionId: string, { sessionId }: CallerScope): T | undefined {
+    return this.#all.get(`${sessionId} ${connectionId}`)?.listener
+  }
+
+  set(connectionId: string, { sessionId }: CallerScope, listener: T): T {
+    const name = `${sessionId} ${connectionId}`
+    const end = (): void => {
+      listener.stop()
+      forget()
+      this.#all.delete(name)
+    }
+    const forget = this.#connections.get(connectionId).onClosed(end)
+    this.#all.get(name)?.end()
+    this.#all.set(name, { sessionId, listener, end })
+    return listener
+  }
 }

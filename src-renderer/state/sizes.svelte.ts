@@ -1,9 +1,68 @@
+import type { KeyFilter } from '../../src-main/contract/model.ts'
+import type { SizeReport, SizeTable } from '../../src-main/contract/sizes.ts'
+import { saveTextFile } from '../components/save-text-file.ts'
 import type { Surroundings } from './surroundings.ts'
 
+const REFRESH_MS = 500
+
+/** The survey of the selected connection's keys, which two pages show. */
 export class Sizes {
-  readonly around: Surroundings
+  /** What the next survey is to measure. */
+  filter = $state.raw<KeyFilter>({ pattern: '' })
+  oneIn = $state(1)
+  depth = $state(1)
+  report = $state.raw<SizeReport | undefined>(undefined)
+  readonly #around: Surroundings
+  #connectionId: string | undefined
+  #timer: ReturnType<typeof setTimeout> | undefined
+  /** An answer only counts if nothing has been asked since. */
+  #askedCount = 0
 
   constructor(around: Surroundings) {
-    this.around = around
+    this.#around = around
+  }
+
+  /** Keeps the report fresh. @returns what ends that; the survey goes on */
+  watch(connectionId: string): () => void {
+    if (this.#connectionId !== connectionId) {
+      this.report = undefined
+      this.filter = { pattern: '' }
+    }
+    this.#connectionId = connectionId
+    void this.#refresh(connectionId)
+    return () => void this.#interrupt()
+  }
+
+  async start(connectionId: string): Promise<void> {
+    const { bridge, notices, settings } = this.#around
+    const asked = this.#interrupt()
+    const result = await bridge.call('sizes.start', { connectionId, filter: this.filter, oneIn: this.oneIn, depth: this.depth, speed: settings.scanSpeed, separator: settings.separator })
+    if (!result.ok) notices.fail(result)
+    if (asked === this.#askedCount) await this.#refresh(connectionId)
+  }
+
+  async stop(connectionId: string): Promise<void> {
+    const result = await this.#around.bridge.call('sizes.stop', { connectionId })
+    if (!result.ok) this.#around.notices.fail(result)
+  }
+
+  async save(connectionId: string, table: SizeTable): Promise<void> {
+    const result = await this.#around.bridge.call('sizes.export', { connectionId, table })
+    if (result.ok) saveTextFile(`keys-${table.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}.csv`, result.value.text, 'text/csv')
+    else this.#around.notices.fail(result)
+  }
+
+  #interrupt(): number {
+    clearTimeout(this.#timer)
+    return ++this.#askedCount
+  }
+
+  /** A call fails while the link or the connection is down, which the window shows elsewhere. */
+  async #refresh(connectionId: string): Promise<void> {
+    const asked = this.#interrupt()
+    const result = await this.#around.bridge.call('sizes.report', { connectionId })
+    if (asked !== this.#askedCount) return
+    if (result.ok) this.report = result.value ?? undefined
+    if (this.report?.state === 'running') this.#timer = setTimeout(() => void this.#refresh(connectionId), REFRESH_MS)
   }
 }

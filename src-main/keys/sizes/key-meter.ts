@@ -1,0 +1,114 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { displayText } from '../../explorer/display-text.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+import { cutBytes } from './cut-bytes.ts'
+import type { Measured } from './shard-tally.ts'
+import type { NodeLimits } from './size-data.ts'
+
+const LENGTH_COMMANDS: ReadonlyMap<Bytes, Bytes> = new Map([['string', 'STRLEN'], ['list', 'LLEN'], ['hash', 'HLEN'], ['set', 'SCARD'], ['zset', 'ZCARD'], ['stream', 'XLEN']])
+/** While another shard fails over, this one can be scanned but refuses commands about keys. */
+const PASSING = /^(CLUSTERDOWN|TRYAGAIN|LOADING|BUSY)\b/
+const PATIENCE_MS = 25_000
+const RETRY_MS = 300
+const MOST_FAILURE_CHARS = 300
+const MOST_TYPE_BYTES = 64
+
+/** Measures the keys of one node. TYPE, MEMORY USAGE and OBJECT FREQ don't count as uses of a key; the commands for lengths do. */
+export class KeyMeter {
+  limits: NodeLimits | undefined
+  missedCount = 0
+  failure: string | undefined
+  readonly #reach: Reach
+  readonly #node: NodeLabel
+  readonly #speed: ScanSpeed
+  readonly #signal: AbortSignal
+  #hasNoTouch = false
+  #giveUpAtMs: number | undefined
+
+  constructor(reach: Reach, node: NodeLabel, speed: ScanSpeed, signal: AbortSignal) {
+    this.#reach = reach
+    this.#node = node
+    this.#speed = speed
+    this.#signal = signal
+  }
+
+  /** Leaves out keys that are gone. Those that can't be read are counted in `missedCount`. */
+  async measure(keys: readonly Bytes[]): Promise<Measured[]> {
+    this.limits ??= await this.#unlessLost(this.#learnLimits())
+    const asked = [['TYPE'], ['MEMORY', 'USAGE'], ...(this.limits?.countsUses === true ? [['OBJECT', 'FREQ']] : [])]
+    const outcomes = await this.#askPatiently(keys, asked)
+    if (this.#signal.aborted) return []
+    const found = keys.flatMap((key, index): Measured[] => {
+      const [type, size, frequency] = outcomes.slice(index * asked.length, (index + 1) * asked.length).map(({ reply }) => reply)
+      if (replyBytes(type) === 'none' || size?.type === 'nil') return []
+      const refusal = [type, size, frequency].find((reply) => reply?.type === 'error')
+      if (refusal !== undefined) this.#note(refusal)
+      const name = replyBytes(type)
+      if (name === undefined) this.missedCount++
+      return name === undefined ? [] : [{ key, type: cutBytes(name, MOST_TYPE_BYTES), sizeBytes: numberIn(size), length: undefined, frequency: numberIn(frequency) }]
+    })
+    return this.limits?.skipsLengths === false ? ((await this.#unlessLost(this.#withLengths(found))) ?? found) : found
+  }
+
+  async #learnLimits(): Promise<NodeLimits> {
+    const connection = await this.#reach.sharedTo(this.#node)
+    const [info, noTouch] = await connection.pipeline([['INFO', 'memory'], ['CLIENT', 'NO-TOUCH', 'OFF']])
+    const policy = /^maxmemory_policy:([a-z-]{1,40})\r?$/m.exec(replyBytes(info) ?? '')?.[1]
+    this.#hasNoTouch = noTouch?.type === 'simple'
+    // A node that keeps its policy to itself is treated as if it counted uses.
+    return { policy, countsUses: policy?.endsWith('lfu') ?? true, skipsLengths: !this.#hasNoTouch && /(lfu|lru)$/.test(policy ?? 'lfu') }
+  }
+
+  async #askPatiently(keys: readonly Bytes[], asked: readonly (readonly Bytes[])[]): Promise<Routed[]> {
+    const commands = keys.flatMap((key) => asked.map((words) => ({ key, args: [...words, key] })))
+    for (;;) {
+      const outcomes = await sendRouted(this.#reach, commands, { first: this.#node, speed: this.#speed })
+      if (!outcomes.some(({ reply }) => reply.type === 'error' && PASSING.test(reply.message))) {
+        this.#giveUpAtMs = undefined
+        return outcomes
+      }
+      this.#giveUpAtMs ??= performance.now() + PATIENCE_MS
+      if (this.#signal.aborted || performance.now() > this.#giveUpAtMs) return outcomes
+      await sleep(RETRY_MS)
+    }
+  }
+
+  /** No redirect is followed, for NO-TOUCH would not hold there. It is switched off in the same pipeline, since the connection is shared. */
+  async #withLengths(found: readonly Measured[]): Promise<Measured[]> {
+    const countable = found.filter(({ type }) => LENGTH_COMMANDS.has(type))
+    if (countable.length === 0) return [...found]
+    const commands = countable.map(({ key, type }) => [LENGTH_COMMANDS.get(type)!, key])
+    const lines = this.#hasNoTouch ? [['CLIENT', 'NO-TOUCH', 'ON'], ...commands, ['CLIENT', 'NO-TOUCH', 'OFF']] : commands
+    const connection = await this.#reach.sharedTo(this.#node)
+    const replies = await this.#reach.paceOf(this.#node).take(this.#speed, lines.length, () => connection.pipeline(lines))
+    const refusal = replies.find((reply) => reply.type === 'error' && !/^(MOVED|ASK|WRONGTYPE) /.test(reply.message))
+    if (refusal !== undefined) this.#note(refusal)
+    let next = this.#hasNoTouch ? 1 : 0
+    return found.map((each) => (LENGTH_COMMANDS.has(each.type) ? { ...each, length: numberIn(replies[next++]) } : each))
+  }
+
+  async #unlessLost<T>(step: Promise<T>): Promise<T | undefined> {
+    try {
+      return await step
+    } catch (error) {
+      if (!(error instanceof ConnectFailure)) throw error
+      this.failure = error.message
+      return undefined
+    }
+  }
+
+  #note(reply: RespValue): void {
+    if (reply.type !== 'error') return
+    if (this.limits !== undefined && reply.message.startsWith('ERR An LFU')) this.limits = { ...this.limits, countsUses: false }
+    else this.failure = displayText(reply.message, MOST_FAILURE_CHARS).text
+  }
+}
+
+function numberIn(reply: RespValue | undefined): number | undefined {
+  return reply?.type === 'integer' && reply.value >= 0n ? Number(reply.value) : undefined
+}

@@ -1,0 +1,96 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { hashTagRange, keySlot } from '../../engine/key-slot.ts'
+import { cutBytes } from './cut-bytes.ts'
+import { NameTally } from './name-tally.ts'
+import { TopList } from './top-list.ts'
+
+export interface Measured {
+  readonly key: Bytes
+  readonly type: Bytes
+  readonly sizeBytes: number | undefined
+  readonly length: number | undefined
+  readonly frequency: number | undefined
+}
+
+/** A measured key whose name may be cut. */
+export interface Ranked extends Measured {
+  readonly slot: number
+  readonly isCut: boolean
+}
+
+export interface TallyRules {
+  readonly separator: Bytes
+  readonly depth: number
+  /** Of prefixes, and of hash tags. */
+  readonly mostNames: number
+}
+
+export const LISTED_KEYS = 100
+export const LISTED_KEYS_A_TYPE = 25
+const MOST_NAME_BYTES = 1024
+const MOST_PREFIX_BYTES = 200
+const MOST_TYPES = 64
+
+/** What is known of the keys of one shard. Its size doesn't grow with their number. */
+export class ShardTally {
+  keyCount = 0
+  sizeBytes = 0
+  unsizedCount = 0
+  readonly biggest = new TopList<Ranked>(LISTED_KEYS)
+  readonly hottest = new TopList<Ranked>(LISTED_KEYS)
+  readonly longest = new Map<Bytes, TopList<Ranked>>()
+  readonly slots = new Map<number, { keyCount: number; sizeBytes: number }>()
+  readonly types = new NameTally(MOST_TYPES)
+  /** Each ends with the separator, unless it is cut. The empty one stands for keys without a prefix. */
+  readonly prefixes: NameTally
+  readonly tags: NameTally
+  readonly #rules: TallyRules
+
+  constructor(rules: TallyRules) {
+    this.#rules = rules
+    this.prefixes = new NameTally(rules.mostNames)
+    this.tags = new NameTally(rules.mostNames)
+  }
+
+  add(measured: Measured): void {
+    const { key, type, sizeBytes = 0 } = measured
+    const slot = keySlot(key)
+    this.keyCount++
+    this.sizeBytes += sizeBytes
+    if (measured.sizeBytes === undefined) this.unsizedCount++
+    this.types.add(type, sizeBytes)
+    this.prefixes.add(prefixOf(key, this.#rules), sizeBytes)
+    const tag = hashTagRange(key)
+    if (tag !== undefined && tag.end - tag.start <= MOST_PREFIX_BYTES) this.tags.add(key.slice(tag.start, tag.end), sizeBytes)
+    const inSlot = this.slots.get(slot) ?? { keyCount: 0, sizeBytes: 0 }
+    inSlot.keyCount++
+    inSlot.sizeBytes += sizeBytes
+    this.slots.set(slot, inSlot)
+    this.#rank({ ...measured, key: cutBytes(key, MOST_NAME_BYTES), isCut: key.length > MOST_NAME_BYTES, slot })
+  }
+
+  #rank(ranked: Ranked): void {
+    const { type, sizeBytes, length, frequency } = ranked
+    const isSame = (other: Ranked): boolean => isSameKey(other, ranked)
+    if (sizeBytes !== undefined) this.biggest.offer(sizeBytes, ranked, isSame)
+    if (frequency !== undefined && frequency > 0) this.hottest.offer(frequency, ranked, isSame)
+    if (length === undefined) return
+    if (!this.longest.has(type)) this.longest.set(type, new TopList(LISTED_KEYS_A_TYPE))
+    this.longest.get(type)!.offer(length, ranked, isSame)
+  }
+}
+
+/** SCAN may give a key twice, and two shards may have it in turn. */
+export function isSameKey(one: Ranked, other: Ranked): boolean {
+  return one.slot === other.slot && one.key === other.key
+}
+
+function prefixOf(key: Bytes, { separator, depth }: TallyRules): Bytes {
+  let end = 0
+  for (let level = 0; level < depth; level++) {
+    const at = key.indexOf(separator, end)
+    if (at === -1) break
+    end = at + separator.length
+  }
+  return cutBytes(key.slice(0, end), MOST_PREFIX_BYTES)
+}

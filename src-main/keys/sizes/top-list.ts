@@ -1,0 +1,23 @@
+/** The few items with the highest scores, highest first. Of equal ones the earlier stays. */
+export class TopList<T> {
+  readonly #mostItems: number
+  readonly #ranked: { readonly score: number; readonly item: T }[] = []
+
+  constructor(mostItems: number) {
+    this.#mostItems = mostItems
+  }
+
+  get items(): T[] {
+    return this.#ranked.map(({ item }) => item)
+  }
+
+  /** @param isSame finds an earlier item that this one replaces */
+  offer(score: number, item: T, isSame?: (other: T) => boolean): void {
+    const ranked = this.#ranked
+    if (ranked.length >= this.#mostItems && score <= ranked.at(-1)!.score) return
+    const earlier = isSame === undefined ? -1 : ranked.findIndex((each) => isSame(each.item))
+    if (earlier !== -1) ranked.splice(earlier, 1)
+    ranked.splice(ranked.findLastIndex((each) => each.score >= score) + 1, 0, { score, item })
+    if (ranked.length > this.#mostItems) ranked.pop()
+  }
+}
