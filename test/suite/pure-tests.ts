@@ -6,8 +6,8 @@ const ROOT = join(import.meta.dirname, '../..')
 const APART = ['test/e2e/', 'test/interop/', 'test/bench/', 'test/sim/']
 /** Whoever imports one of these starts servers, processes or threads, or talks to them. */
 const IMPURE = /^(node:(net|http|child_process|worker_threads)|ioredis|redis|playwright-core|ws)$/
-/** The same for our own: a whole node, a sandbox, the program. */
-const IMPURE_SOURCES = ['src-main/engine/node.ts', 'src-main/sandbox/sandbox.ts', 'src-main/library.ts', 'src-main/services/session.ts']
+/** The same for our own: a whole node, a sandbox, the program, the thread for formats. */
+const IMPURE_SOURCES = ['src-main/engine/node.ts', 'src-main/sandbox/sandbox.ts', 'src-main/library.ts', 'src-main/services/session.ts', 'src-main/keys/formats/formatter.ts']
 const IMPORT = /^\s*(?:import|export)\s[^'"]*?from\s+['"]([^'"]+)['"]/gm
 
 /**

@@ -42,7 +42,7 @@ export function accepted(reply: RespValue): RespValue {
   if (reply.type !== 'error') return reply
   if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal('The key has another type by now.')
   if (reply.message.startsWith('TRYAGAIN')) throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
-  throw new ValueRefusal(textFromBytes(reply.message.replace(/ script: [\da-f]{40}, on @user_script.*$/, '')))
+  throw new ValueRefusal(textFromBytes(reply.message.replace(/ script: ([\da-f]{40}, )?on @user_script.*$/, '')))
 }
 
 export function numberOf(reply: RespValue | undefined): number | undefined {

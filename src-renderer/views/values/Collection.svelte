@@ -58,6 +58,6 @@
   }
 
   .switch {
-    padding-bottom: 0;
+    padding-bottom: var(--space-1);
   }
 </style>
