@@ -106,7 +106,7 @@ export const termsZh: Wording<typeof termsEn> = {
       ],
     },
     lag: {
-      name: '复制延迟（lag）',
+      name: '复制落后（lag）',
       meaning: [
         '副本落后的程度：主节点已产生、而副本尚未确认的变更字节数。',
         '每台服务器用偏移量（offset）记录这些字节。如果主节点此刻故障，这部分写入可能丢失。',

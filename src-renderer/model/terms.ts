@@ -24,7 +24,7 @@ const WRITTEN: readonly (readonly [TermId, RegExp])[] = [
   ['replica', /\b[Rr]eplicas?\b|副本/],
   ['failover', /\b[Ff]ailovers?\b|故障转移/],
   ['gossip', /\b[Gg]ossip\b/],
-  ['lag', /\b[Ll]ag\b|复制延迟/],
+  ['lag', /\b[Ll]ag\b|复制落后/],
   ['backlog', /\b[Bb]acklog\b|积压缓冲区/],
   ['sdown', /\b[SO]DOWN\b/],
   ['limits', /\b[Ll]imits of a cluster\b|集群的限制/],

@@ -14,3 +14,10 @@
     <button type="button" data-testid="{testId}-{choice}" aria-pressed={choice === chosen} onclick={() => onchoose(choice)}>{names[choice]}</button>
   {/each}
 </div>
+
+<style>
+  .segmented button[aria-pressed='true'] {
+    background: var(--accent);
+    color: var(--accent-ink);
+  }
+</style>
