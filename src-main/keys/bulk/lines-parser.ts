@@ -21,7 +21,7 @@ export class LinesParser implements ItemParser {
 
   push(text: string, isLast: boolean): FileItem[] {
     const lines = (this.#endedWithReturn ? text.replace(/^\n/, '') : text).split(/\r\n|\r|\n/)
-    this.#endedWithReturn = text.endsWith('\r')
+    if (text !== '') this.#endedWithReturn = text.endsWith('\r')
     lines[0] = this.#rest + lines[0]!
     this.#rest = isLast ? '' : lines.pop()!
     const items = lines.flatMap((line) => this.#itemsOf(line))
