@@ -8,7 +8,7 @@ export const sizesEn = {
     sample: 'Which keys to measure',
     oneIn: (count: string) => (count === '1' ? 'Every key' : `1 key in ${count}`),
     depth: 'Length of prefixes',
-    parts: (example: string) => `Prefix ${example}`,
+    parts: (example: string) => `Group by ${example}*`,
     empty: 'No keys measured yet',
     emptyHint: 'Slotscope scans every primary and asks for each key’s type, memory and length. It changes nothing, takes only a small share of each node’s time, and can be stopped.',
     states: { running: 'Measuring…', ended: 'Done.', stopped: 'Stopped early, so the figures are incomplete.' },

@@ -10,7 +10,7 @@ export const sizesZh: typeof sizesEn = {
     sample: '测量哪些键',
     oneIn: (count) => (count === '1' ? '每个键' : `每 ${count} 个键取 1 个`),
     depth: '前缀的长度',
-    parts: (example) => `前缀 ${example}`,
+    parts: (example) => `按 ${example}* 分组`,
     empty: '尚未测量任何键',
     emptyHint: 'Slotscope 会扫描每个主节点，查询每个键的类型、内存和长度。它不做任何修改，只占用节点的一小部分时间，并且可以随时停止。',
     states: { running: '正在测量…', ended: '已完成。', stopped: '已提前停止，数据不完整。' },

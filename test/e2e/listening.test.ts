@@ -88,8 +88,8 @@ describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(loo
 
     for (let at = 0; at < 30; at++) await Promise.all([client.set(`user:${at}`, `name ${at}`), client.incr(HOSTILE)])
     await expect.poll(() => page.getByTestId('monitor-keys').locator('tbody tr').first().innerText(), WAIT).toMatch(/^=<img.*键[^]*\s30$/)
-    await untilListed('set user:29 "name 29"')
     await lookAt(workbench, page, look, 'monitor')
+    await untilListed('set user:29 "name 29"')
     expect(await savedBy(page, 'monitor-keys-save')).toContain(`\r\n"""${HOSTILE}""",no,30,exact,`)
     await page.getByTestId('figures-page-pubsub').click()
     await expect.poll(monitorCount, WAIT).toBe(0)

@@ -19,7 +19,7 @@ import { UseTally } from './use-tally.ts'
 const TICK_MS = 1000
 const TABLE_LIMIT_MS = 3000
 
-/** One run of MONITOR over several nodes. Their lines are merged in the order in which they arrive. */
+/** One run of MONITOR over several nodes. Their lines arrive in bursts, so each batch is put in the order of the nodes' clocks. */
 export class MonitorRun {
   readonly ring = new LineRing(shownCommand)
   readonly #reach: Reach
@@ -70,7 +70,9 @@ export class MonitorRun {
 
   read(place: ListPlace): MonitorNews {
     const leftMs = this.#durationMs - (this.#startedAtMs === undefined ? 0 : performance.now() - this.#startedAtMs)
-    return { ...this.ring.read(place), ...this.#uses, state: this.#state, leftS: this.#state === 'running' ? Math.max(0, Math.ceil(leftMs / 1000)) : 0, nodes: this.#monitors.map(({ status }) => status) }
+    const batch = this.ring.read(place)
+    const lines = batch.lines.every(({ kind }) => kind === 'heard') ? [...batch.lines].sort((a, b) => a.atMs - b.atMs) : batch.lines
+    return { ...batch, lines, ...this.#uses, state: this.#state, leftS: this.#state === 'running' ? Math.max(0, Math.ceil(leftMs / 1000)) : 0, nodes: this.#monitors.map(({ status }) => status) }
   }
 
   async csv(table: 'lines' | 'keys' | 'commands', filter: string): Promise<string> {

@@ -35,7 +35,8 @@ function nodeRows({ shards, keyCount, sizeBytes }: SizeReport): Cell[][] {
 
 function slotRows({ keyCount, sizeBytes, choices }: SizeReport, slots: readonly SlotSizes[]): Cell[][] {
   const [first, last] = choices.filter.slots ?? [0, SLOT_COUNT - 1]
-  const even = [part(keyCount, last - first + 1), part(sizeBytes, last - first + 1)]
+  const slotCount = Math.min(keyCount, last - first + 1)
+  const even = [part(keyCount, slotCount), part(sizeBytes, slotCount)]
   return [
     ['slot', 'shard', 'node', 'keys', 'bytes', 'even keys', 'even bytes', 'hash tag', 'keys with the tag'],
     ...slots.map((each) => [each.slot, each.node.shard, formatAddress(each.node), each.keyCount, each.sizeBytes, ...even, exact(each.tag?.name), each.tag?.keyCount]),

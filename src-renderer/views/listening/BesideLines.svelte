@@ -18,6 +18,8 @@
   }
 
   .scroll {
+    --table-height: 190px;
+
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: start;

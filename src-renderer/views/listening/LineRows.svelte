@@ -29,12 +29,16 @@
   const inSight = $derived(listed.slice(first, end))
 
   $effect(() => {
-    if (held === undefined && list !== undefined) list.scrollTop = endPx
+    if (held !== undefined || list === undefined) return
+    list.scrollTop = endPx
+    scrollTop = list.scrollTop
   })
 
   function scrolled() {
-    scrollTop = list!.scrollTop
-    held = scrollTop < endPx - ROW_PX / 2 ? listed : undefined
+    const { scrollHeight, clientHeight, scrollTop: top } = list!
+    if (top >= scrollHeight - clientHeight - ROW_PX / 2) held = undefined
+    else if (top < scrollTop) held = listed
+    scrollTop = top
   }
 
   function wordsOf(row: FeedRow): string {
@@ -68,7 +72,7 @@
         <div id="{id}-{row.id}" class="row {row.kind}" role="option" aria-selected={row.id === chosenId} aria-posinset={first + at + 1} aria-setsize={listed.length} data-testid="line-{row.kind}" style:height="{ROW_PX}px" onclick={() => choose(row)}>
           {#if row.kind !== 'dropped'}
             <span class="time mono">{formatClock(row.atMs)}</span>
-            <NodeTag node={row.node} />
+            <span class="node" title="{row.node.host}:{row.node.port}"><NodeTag node={row.node} /></span>
             <span class="source mono truncate">{(row.kind === 'heard' ? row.source : row.names.join(' ')).slice(0, SHOWN_CHARS)}</span>
           {/if}
           <span class="text truncate" class:mono={row.kind === 'heard'}>{wordsOf(row).slice(0, SHOWN_CHARS)}</span>
@@ -82,6 +86,7 @@
 <style>
   .frame {
     position: relative;
+    container-type: inline-size;
     height: 100%;
   }
 
@@ -122,11 +127,37 @@
   }
 
   .source {
-    width: min(20%, 170px);
+    width: min(23%, 170px);
   }
 
   .text {
     flex: 1;
+  }
+
+  .node {
+    display: flex;
+    flex: none;
+  }
+
+  /* Where room is short, the shard's badge stands for the node. */
+  @container (max-width: 680px) {
+    .node {
+      width: 22px;
+      overflow: hidden;
+    }
+
+    .node > :global(*) {
+      flex: none;
+    }
+
+    .row {
+      gap: var(--space-2);
+    }
+
+    .row:not(.heard) .source {
+      width: auto;
+      max-width: 20%;
+    }
   }
 
   .button {

@@ -36,7 +36,7 @@
   {#snippet side()}
     <MonitorForm {connection} {news} onstart={start} onstop={() => listening.ask('monitor.stop', { connectionId })} />
     {#if news !== undefined && news.commandCount > 0}
-      <TableCard heading={text.keys} hint={news.knowsKeys ? sample : text.noKeys} testId="monitor-keys" columns={[[names.key, 'name'], [names.node], [text.uses, 'number']]} isEmpty={news.keys.length === 0} onsave={() => save('keys')} --table-height="190px">
+      <TableCard heading={text.keys} hint={news.knowsKeys ? sample : text.noKeys} testId="monitor-keys" columns={[[names.key, 'name'], [names.node], [text.uses, 'number']]} isEmpty={news.keys.length === 0} onsave={() => save('keys')}>
         {#each news.keys as { name, isCut, count, isExact, node }, at (at)}
           <tr>
             <td class="name"><NameLink {name} {isCut} onclick={() => app.keys.show(name)} /></td>
@@ -45,7 +45,7 @@
           </tr>
         {/each}
       </TableCard>
-      <TableCard heading={text.commands} hint={sample} testId="monitor-commands" columns={[[text.command, 'name'], [text.uses, 'number']]} isEmpty={news.commands.length === 0} onsave={() => save('commands')} --table-height="190px">
+      <TableCard heading={text.commands} hint={sample} testId="monitor-commands" columns={[[text.command, 'name'], [text.uses, 'number']]} isEmpty={news.commands.length === 0} onsave={() => save('commands')}>
         {#each news.commands as { name, count, isExact }, at (at)}
           <tr>
             <td class="name"><NameLink {name} /></td>

@@ -22,7 +22,7 @@
   .bar {
     position: relative;
     display: inline-flex;
-    width: var(--bar-width, 110px);
+    width: var(--bar-width, 64px);
     height: 10px;
     border-radius: 2px;
     background: var(--surface-hover);

@@ -38,7 +38,6 @@
           <NodeNote lead={text.noLengths} shards={report.shards.filter(({ limits }) => limits?.skipsLengths)} testId="sizes-no-lengths" />
         {/snippet}
       </KeyTable>
-      {#if isCluster}<SkewTables {connectionId} {report} />{/if}
       <KeyTable {connectionId} table="hottest" keys={report.hottest} {isCluster} {emptyText}>
         {#snippet notes()}
           <NodeNote lead={text.noCounters} shards={uncounted} testId="sizes-no-counters">
@@ -46,17 +45,22 @@
           </NodeNote>
         {/snippet}
       </KeyTable>
+      {#if isCluster}<SkewTables {connectionId} {report} />{/if}
     </div>
   {/snippet}
 </SurveyFrame>
 
 <style>
   .cards {
-    --table-height: 244px;
+    --table-height: 256px;
 
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 540px), 1fr));
     gap: var(--space-3);
+  }
+
+  .cards > :global(:last-child:nth-child(odd)) {
+    grid-column: 1 / -1;
   }
 
   select {

@@ -14,7 +14,8 @@
   const text = $derived(app.messages.sizes)
   const names = $derived(text.columns)
   const { shards, choices } = $derived(report)
-  const slotCount = $derived(choices.filter.slots === undefined ? 16_384 : choices.filter.slots[1] - choices.filter.slots[0] + 1)
+  /** With fewer keys than slots, one key a slot is as even as it gets. */
+  const slotCount = $derived(Math.min(report.keyCount, choices.filter.slots === undefined ? 16_384 : choices.filter.slots[1] - choices.filter.slots[0] + 1))
   const most = $derived({ keyCount: Math.max(1, ...shards.map(({ keyCount }) => keyCount)), sizeBytes: Math.max(1, ...shards.map(({ sizeBytes }) => sizeBytes)) })
   let order = $state<(typeof ORDERS)[number]>('slotsByKeys')
 
@@ -25,7 +26,7 @@
   }
 </script>
 
-<TableCard heading={text.nodes} hint={text.nodesHint} testId="sizes-nodes" columns={[[names.node], [names.keys, 'number'], [names.even], [names.size, 'number'], [names.even]]} isEmpty={shards.length === 0} onsave={() => app.sizes.save(connectionId, 'nodes')} --bar-width="64px">
+<TableCard heading={text.nodes} hint={text.nodesHint} testId="sizes-nodes" columns={[[names.node], [names.keys, 'number'], [names.even], [names.size, 'number'], [names.even]]} isEmpty={shards.length === 0} onsave={() => app.sizes.save(connectionId, 'nodes')}>
   {#each shards as shard, at (at)}
     <tr>
       <td><NodeTag node={shard.node} /></td>
