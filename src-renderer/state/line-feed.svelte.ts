@@ -15,12 +15,6 @@ export class LineFeed<News extends LineBatch> {
   droppedCount = $state(0)
   isPaused = $state(false)
   filter = $state('')
-  /** Gaps always show. */
-  readonly shown = $derived.by(() => {
-    const words = this.filter.toLowerCase().split(' ').filter((word) => word !== '')
-    const fits = (text: string): boolean => words.every((word) => text.includes(word))
-    return words.length === 0 ? this.rows : this.rows.filter((row) => row.kind !== 'heard' || fits(`${row.source} ${row.text}`.toLowerCase()))
-  })
   readonly #read: (place: ListPlace) => Promise<Result<News | null>>
   #timer: ReturnType<typeof setTimeout> | undefined
   /** An answer only counts if nothing has been asked since. */
@@ -28,6 +22,13 @@ export class LineFeed<News extends LineBatch> {
 
   constructor(read: (place: ListPlace) => Promise<Result<News | null>>) {
     this.#read = read
+  }
+
+  /** The rows that fit the filter, and all gaps. It is no `$derived`, which would end with the page that made the feed. */
+  get fitting(): readonly FeedRow[] {
+    const words = this.filter.toLowerCase().split(' ').filter((word) => word !== '')
+    const fits = (text: string): boolean => words.every((word) => text.includes(word))
+    return words.length === 0 ? this.rows : this.rows.filter((row) => row.kind !== 'heard' || fits(`${row.source} ${row.text}`.toLowerCase()))
   }
 
   /** @returns what ends the fetching */

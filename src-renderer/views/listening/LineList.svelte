@@ -21,6 +21,7 @@
   const { feed, label, emptyTitle, emptyHint, onfilter, onclear, onsave }: Props = $props()
   const app = getApp()
   const text = $derived(app.messages.listening.list)
+  const shown = $derived(feed.fitting)
   const listId = $derived(feed.news?.listId)
   const waitingCount = $derived(feed.isPaused ? (feed.news?.waitingCount ?? 0) : 0)
   let picked = $state.raw<{ readonly listId: string | undefined; readonly row: FeedRow; readonly words: string } | undefined>(undefined)
@@ -41,7 +42,7 @@
   <div class="tools">
     <input class="input" type="search" data-testid="lines-filter" aria-label={text.filter} placeholder={text.filter} maxlength="200" spellcheck="false" autocomplete="off" bind:value={() => feed.filter, filterBy} />
     <span class="counts" data-testid="lines-counts">
-      {text.count(formatCount(feed.shown.filter(({ kind }) => kind === 'heard').length))}
+      {text.count(formatCount(shown.filter(({ kind }) => kind === 'heard').length))}
       {#if waitingCount > 0}· {text.waiting(formatCount(waitingCount))}{/if}
       {#if feed.droppedCount > 0}· <span class="warn">{text.dropped(formatCount(feed.droppedCount))}</span>{/if}
     </span>
@@ -49,9 +50,9 @@
     <button type="button" class="icon-button" data-testid="lines-clear" disabled={feed.rows.length === 0} onclick={onclear}><Icon name="trash" />{text.clear}</button>
     <button type="button" class="icon-button" data-testid="lines-save" aria-label={text.save} disabled={feed.rows.length === 0} onclick={onsave}><Icon name="disk" />CSV</button>
   </div>
-  {#if feed.shown.length > 0}
+  {#if shown.length > 0}
     {#key `${listId} ${feed.filter}`}
-      <LineRows rows={feed.shown} {label} chosenId={chosen?.row.id} onchoose={(row, words) => (picked = { listId, row, words })} />
+      <LineRows rows={shown} {label} chosenId={chosen?.row.id} onchoose={(row, words) => (picked = { listId, row, words })} />
     {/key}
   {:else if feed.filter.trim() !== ''}
     <EmptyState icon="search" title={text.noMatch} />
