@@ -48,6 +48,11 @@ export function formatDateAndTime(unixMs: number): string {
   return `${time.getFullYear()}-${two(time.getMonth() + 1)}-${two(time.getDate())} ${formatTimeOfDay(unixMs)}`
 }
 
+/** The date is left out if it is today's. */
+export function formatMoment(unixMs: number, nowMs: number): string {
+  return new Date(unixMs).toDateString() === new Date(nowMs).toDateString() ? formatTimeOfDay(unixMs) : formatDateAndTime(unixMs)
+}
+
 /** Short enough for an axis: `1.5 MB`, `20k`, `50%`. */
 export function formatAxisValue(value: number, unit: ChartKind['unit']): string {
   if (unit === 'bytes') return formatBytes(value).replace('.0 ', ' ')

@@ -20,8 +20,8 @@
     nodeColumn(table),
     { id: 'kind', title: text.what, kind: 'words', of: ({ kind }) => text.kinds[kind] },
     { id: 'size', title: text.size, kind: 'number', of: ({ amount }) => amount, format: formatBytes, unit: units.bytes },
-    { id: 'threshold', title: slow.threshold, kind: 'number', of: ({ threshold }) => threshold, format: thresholdText, unit: units.bytes },
     ...commandColumns<Row>(table),
+    { id: 'threshold', title: slow.threshold, kind: 'number', of: ({ threshold }) => threshold, format: thresholdText, unit: units.bytes },
   ])
 
   function read(report: NodeReport<BigCommands>) {

@@ -18,6 +18,7 @@
   const charts = app.figures.chartsOf(untrack(() => connection.connectionId))
   const sharesProcess = $derived(charts.listed.some((watched) => watched.sharesProcess))
   const lastIndex = $derived(charts.rounds.length - 1)
+  const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
 
   onMount(() => charts.follow())
 
@@ -50,7 +51,8 @@
       <div class="charts">
         {#each CHARTS as kind (kind.id)}<Chart {kind} {charts} isOfProcess={kind.id === 'cpu' && sharesProcess} />{/each}
       </div>
-      <ValuesTable {charts} />
+      <!-- The table is built a task after the charts, for both at once take a slow machine a tenth of a second. -->
+      {#await nextTask() then}<ValuesTable {charts} />{/await}
       <Remark text={text.cost(Math.round(charts.seen.everyMs / 1000))} />
       {#if sharesProcess}<Remark text={text.shared} />{/if}
     </div>

@@ -15,8 +15,8 @@
   let hidesOwn = $state(false)
   const columns = $derived<Column<Row>[]>([
     nodeColumn(table),
-    { id: 'client', title: table.client, kind: 'exact', of: ({ address }) => address, mark: ({ isOwn }) => (isOwn ? table.own : undefined) },
-    { id: 'name', title: table.clientName, kind: 'exact', of: ({ name }) => name },
+    { id: 'client', title: table.client, kind: 'exact', of: ({ address }) => address },
+    { id: 'name', title: table.clientName, kind: 'exact', of: ({ name }) => name, mark: ({ isOwn }) => (isOwn ? table.own : undefined) },
     { id: 'command', title: text.last, kind: 'exact', of: ({ lastCommand }) => lastCommand },
     { id: 'memory', title: text.memory, kind: 'number', of: ({ memoryBytes }) => memoryBytes, format: formatBytes, unit: units.bytes },
     { id: 'output', title: text.output, kind: 'number', of: ({ outputBytes }) => outputBytes, format: formatBytes, unit: units.bytes },

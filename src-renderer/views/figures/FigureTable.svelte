@@ -1,7 +1,7 @@
 <script lang="ts" generics="R">
   import type { Snippet } from 'svelte'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatDateAndTime } from '../../model/figure-charts.ts'
+  import { formatMoment } from '../../model/figure-charts.ts'
   import { sortedRows, type Column, type Order } from '../../model/figure-table.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -23,8 +23,9 @@
   const { label, columns, rows, order, onsort, groupOf, lead, leadTitle }: Props = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.table)
-  const PAGE_ROWS = 50
-  const SHORT_LETTERS = 24
+  /** More rows at once would hold up a slow machine for a tenth of a second. */
+  const PAGE_ROWS = 25
+  const SHORT_LETTERS = 32
   let wantedPage = $state(0)
   let scroller: HTMLElement
   const lastPage = $derived(Math.max(0, Math.ceil(rows.length / PAGE_ROWS) - 1))
@@ -50,9 +51,9 @@
     <NodeList nodes={column.of(row)} />
   {:else if column.kind === 'number' || column.kind === 'time'}
     {@const number = column.of(row)}
-    {#if number === undefined}<span title={text.unknown} aria-hidden="true">–</span><span class="visually-hidden">{text.unknown}</span>{:else}{column.kind === 'time' ? formatDateAndTime(number) : column.format(number)}{/if}
+    {#if number === undefined}<span title={text.unknown} aria-hidden="true">–</span><span class="visually-hidden">{text.unknown}</span>{:else}{column.kind === 'time' ? formatMoment(number, Date.now()) : column.format(number)}{/if}
   {:else if column.kind === 'exact'}
-    <LongText text={column.of(row)} mostLetters={column.isWide ? 160 : 48} />
+    <LongText text={column.of(row)} mostLetters={column.isWide ? 110 : 48} />
   {:else}
     {column.of(row)}
   {/if}
@@ -144,8 +145,9 @@
   }
 
   td {
-    height: 30px;
-    padding: 3px 6px;
+    padding: 4px 6px;
+    line-height: 20px;
+    vertical-align: top;
     white-space: nowrap;
   }
 
@@ -159,8 +161,8 @@
     padding-right: 10px;
   }
 
-  td :global(.node-tag) {
-    vertical-align: middle;
+  td :global(:is(.node-tag, .nodes)) {
+    vertical-align: top;
   }
 
   tr + tr:not(.continues) td {
@@ -185,6 +187,7 @@
 
   .wide {
     width: 45%;
+    min-width: 30ch;
   }
 
   .lead {

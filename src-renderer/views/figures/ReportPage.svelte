@@ -128,7 +128,7 @@
   }
 
   .input {
-    width: 170px;
+    width: 150px;
     min-height: 30px;
     padding-block: 3px;
   }

@@ -17,8 +17,8 @@
     timeColumn(table),
     nodeColumn(table),
     { id: 'took', title: text.took, kind: 'number', of: ({ amount }) => amount, format: formatMicroseconds, unit: units.us },
-    { id: 'threshold', title: text.threshold, kind: 'number', of: ({ threshold }) => threshold, format: (us) => (us < 0 ? big.off : formatMicroseconds(us)), unit: units.us },
     ...commandColumns<Row>(table),
+    { id: 'threshold', title: text.threshold, kind: 'number', of: ({ threshold }) => threshold, format: (us) => (us < 0 ? big.off : formatMicroseconds(us)), unit: units.us },
   ])
 
   const read = (report: NodeReport<CommandLog>) => ({

@@ -85,7 +85,7 @@
 
   input {
     display: block;
-    margin: 0;
+    margin: 3px 0 0;
     accent-color: var(--accent);
   }
 </style>

@@ -20,8 +20,8 @@ export function timeColumn<R extends { readonly atMs: number | undefined }>(text
 export function commandColumns<R extends LoggedCommand>(text: TableWords): Column<R>[] {
   return [
     { id: 'command', title: text.command, kind: 'exact', of: ({ command }) => command, isWide: true },
-    { id: 'client', title: text.client, kind: 'exact', of: ({ clientAddress }) => clientAddress, mark: ({ isOwn }) => (isOwn ? text.own : undefined) },
-    { id: 'name', title: text.clientName, kind: 'exact', of: ({ clientName }) => clientName },
+    { id: 'client', title: text.client, kind: 'exact', of: ({ clientAddress }) => clientAddress },
+    { id: 'name', title: text.clientName, kind: 'exact', of: ({ clientName }) => clientName, mark: ({ isOwn }) => (isOwn ? text.own : undefined) },
   ]
 }
 
