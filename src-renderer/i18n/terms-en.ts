@@ -2,6 +2,7 @@
 
 export const termsEn = {
   termSource: 'Source: ',
+  scanWord: 'Scan',
   terms: {
     slot: {
       name: 'Slot',

@@ -5,6 +5,7 @@ import type { termsEn } from './terms-en.ts'
 
 export const termsZh: Wording<typeof termsEn> = {
   termSource: '出处：',
+  scanWord: '扫描',
   terms: {
     slot: {
       name: '槽（slot）',

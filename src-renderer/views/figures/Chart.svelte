@@ -2,8 +2,10 @@
   import { onMount } from 'svelte'
   import NodeTag from '../../components/NodeTag.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
+  import Term from '../../components/Term.svelte'
   import { formatTimeOfDay, type ChartKind } from '../../model/figure-charts.ts'
   import { addressOf, figuresAt, linesOf } from '../../model/figure-rounds.ts'
+  import type { TermId } from '../../model/terms.ts'
   import { percentAt } from '../../model/time-chart.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { FigureCharts } from '../../state/figure-charts.svelte.ts'
@@ -14,6 +16,8 @@
   const app = getApp()
   const text = $derived(app.messages.figures.charts)
   const title = $derived(isOfProcess ? text.processTitle : text.titles[kind.id])
+  const TERMS: Partial<Record<ChartKind['id'], TermId>> = { hits: 'hit-rate', lag: 'lag', evictions: 'eviction' }
+  const term = $derived(TERMS[kind.id])
   const EDGES_PX = { top: 8, right: 22, bottom: 22, left: 52 }
   const POINTS_A_CHART = 6000
   const LEAST_POINTS = 30
@@ -70,7 +74,7 @@
 
 <figure data-testid="chart-{kind.id}">
   <figcaption>
-    <strong class="truncate">{title}</strong>
+    <strong class="truncate">{#if term === undefined}{title}{:else}<Term {term} text={title} />{/if}</strong>
     {#if values[0] && (isOfProcess || (values.length > 1 && values[0].value === values.at(-1)?.value))}
       <span>{#if !isOfProcess}<span class="each">{text.each}</span>{/if}{kind.format(values[0].value)}</span>
     {:else if values[0]}

@@ -3,6 +3,7 @@
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { formatMicroseconds } from '../../model/figure-charts.ts'
   import { nodesBy, rowsWithNodes, type Column } from '../../model/figure-table.ts'
+  import Term from '../../components/Term.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import { commandColumns, cutText, nodeColumn, settingLine, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'
@@ -30,6 +31,7 @@
 </script>
 
 <ReportPage page="slow" ask={() => app.bridge.call('figures.slowLog', { connectionId: connection.connectionId })} {read} {columns} sortedBy="time">
+  {#snippet tools()}<Term term="slow-log" text={app.messages.figures.pages.slow} />{/snippet}
   {#snippet remarks({ answers, nodeCount })}
     {#each nodesBy(answers, ({ threshold }) => threshold) as [threshold, nodes] (String(threshold))}
       {#if threshold !== undefined && threshold < 0}

@@ -3,6 +3,7 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import Icon from '../../components/Icon.svelte'
   import NodeTag from '../../components/NodeTag.svelte'
+  import Term from '../../components/Term.svelte'
   import { formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from '../sizes/NameLink.svelte'
@@ -33,7 +34,7 @@
     <input class="input" data-testid="subscribe-name" aria-label={text.kinds[kind]} placeholder={kind === 'pattern' ? 'news.*' : 'news'} maxlength="1024" spellcheck="false" autocomplete="off" bind:value={name} />
     <button type="submit" class="button primary" data-testid="subscribe" disabled={name === ''}>{text.subscribe}</button>
   </div>
-  {#if isCluster}<p class="hint">{text.kindHints[kind]}</p>{/if}
+  {#if isCluster}<p class="hint">{#if kind === 'shard'}<Term term="shard-channel" text={text.kinds.shard} />{app.messages.app.colon}{/if}{text.kindHints[kind]}</p>{/if}
   <ul class="part">
     {#each subscriptions as each (`${each.kind} ${each.name}`)}
       <li data-testid="subscription" data-state={each.state}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import Icon from '../../components/Icon.svelte'
+  import WithTerms from '../../components/WithTerms.svelte'
   import { getApp } from '../../state/app.svelte.ts'
 
   interface Props {
@@ -29,7 +30,7 @@
     {@render tools?.()}
     <button type="button" class="icon-button" data-testid="{testId}-save" aria-label={app.messages.sizes.save(heading)} disabled={isEmpty} onclick={onsave}><Icon name="disk" />CSV</button>
   </div>
-  {#if hint}<p>{hint}</p>{/if}
+  {#if hint}<p><WithTerms text={hint} /></p>{/if}
   {@render notes?.()}
   {#if !isEmpty}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

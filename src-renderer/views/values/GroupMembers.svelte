@@ -3,6 +3,7 @@
   import type { GroupDetail, Place } from '../../../src-main/contract/values.ts'
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
+  import Term from '../../components/Term.svelte'
   import { formatTimeLeft } from '../../model/member-form.ts'
   import { formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -41,7 +42,7 @@
   {:else}
     <p class="value-bar value-faint">{words.none}</p>
   {/if}
-  <h3 class="eyebrow">{words.pendingEntries}</h3>
+  <h3 class="eyebrow"><Term term="pending-entry" text={words.pendingEntries} /></h3>
   {#if pending.length > 0}
     <table class="value-table" aria-label={words.pendingEntries}>
       <thead><tr><th class="id">{words.id}</th><th>{words.consumer}</th><th class="number time">{words.idle}</th><th class="number count">{words.deliveries}</th><th class="tool"><span class="visually-hidden">{words.acknowledge}</span></th></tr></thead>

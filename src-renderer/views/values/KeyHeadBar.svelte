@@ -3,6 +3,7 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
   import NodeTag from '../../components/NodeTag.svelte'
+  import Term from '../../components/Term.svelte'
   import { formatTimeLeft } from '../../model/member-form.ts'
   import { formatBytes, formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -66,10 +67,10 @@
         <div><dt class="visually-hidden">{words.type}</dt><dd><span class="type">{head.type}</span></dd></div>
         {#if head.length !== undefined}<div><dt>{head.type === 'string' ? words.bytes : words.length}</dt><dd data-testid="value-length">{formatCount(head.length)}</dd></div>{/if}
         {#if head.memoryBytes !== undefined}<div><dt>{words.memory}</dt><dd>{formatBytes(head.memoryBytes)}</dd></div>{/if}
-        {#if head.ttlMs !== undefined}<div><dt>{words.expires}</dt><dd data-testid="value-ttl">{head.ttlMs < 0 ? words.never : words.after(formatTimeLeft(leftMs))}</dd></div>{/if}
+        {#if head.ttlMs !== undefined}<div><dt><Term term="expiry" text={words.expires} /></dt><dd data-testid="value-ttl">{head.ttlMs < 0 ? words.never : words.after(formatTimeLeft(leftMs))}</dd></div>{/if}
         {#if head.encoding !== undefined}<div><dt>{words.encoding}</dt><dd>{head.encoding}</dd></div>{/if}
       {/if}
-      {#if head.slot !== undefined}<div><dt>{words.slot}</dt><dd>{head.slot}</dd></div>{/if}
+      {#if head.slot !== undefined}<div><dt><Term term="slot" text={words.slot} /></dt><dd>{head.slot}</dd></div>{/if}
       <div><dt class="visually-hidden">{words.node}</dt><dd><NodeTag node={head.node} /></dd></div>
     </dl>
   {/if}

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import type { Place, StreamGroups } from '../../../src-main/contract/values.ts'
   import Failure from '../../components/Failure.svelte'
+  import Term from '../../components/Term.svelte'
   import { formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { Latest, type OpenKey } from '../../state/open-key.svelte.ts'
@@ -25,7 +26,7 @@
 <div class="value-scroll">
   {#if groups.length > 0}
     <table class="value-table" aria-label={words.groups}>
-      <thead><tr><th>{words.group}</th><th>{words.lastDelivered}</th><th class="number">{words.consumers}</th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>{words.lag}</th></tr></thead>
+      <thead><tr><th><Term term="consumer-group" text={words.group} /></th><th>{words.lastDelivered}</th><th class="number">{words.consumers}</th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>{words.lag}</th></tr></thead>
       <tbody>
         {#each groups as { name, consumerCount, pendingCount, lastDeliveredId, lag }, at (at)}
           <tr data-testid="group-row">
