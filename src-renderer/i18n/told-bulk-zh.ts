@@ -25,7 +25,6 @@ const OF_JOBS: readonly Rule[] = [
 const OF_KEYS: readonly Rule[] = [
   [/^the scan did not meet it.*$/, '扫描时没有遇到它，可能是之后写入的'],
   [/^it was deleted but is there again.*$/, '已删除但再次出现：有客户端写入了它，或仍保有它的副本接替了主节点'],
-  [/^the first try was not answered.*$/, '第一次尝试没有收到回复，第二次尝试时已无需处理'],
   [/^it has no expiry, or is gone$/, '它没有过期时间，或已不存在'],
   [/^it has changed and no longer matches$/, '它已被更改，不再匹配'],
   [/^the reply makes no sense$/, '无法理解服务器的回复'],
@@ -49,6 +48,8 @@ const OF_FILES: readonly Rule[] = [
   [/^The file has more or fewer keys than its export wrote\.$/, '文件中的键数与导出时写入的不一致。'],
   [/^this export is from a newer version of Slotscope$/, '此文件由更新版本的 Slotscope 导出。'],
   [/^this is a workbook, an archive or a snapshot.*$/, '这是工作簿、压缩包或快照。只能导入 CSV 和 JSON Lines。'],
+  [/^this file is one JSON document.*$/, '这是一个完整的 JSON 文档，而 JSON Lines 要求每行一个对象。'],
+  [/^it looks like a row of totals$/, '这一行像是合计行'],
   [/^this file is empty$/, '文件是空的。'],
   [/^this file is neither in UTF-8 nor in UTF-16.*$/, '文件既不是 UTF-8 也不是 UTF-16。请另存为 UTF-8（电子表格中称为“CSV UTF-8”）后重新选择。'],
   [/^this file ends in the middle of a character.*$/, '文件在一个字符的中间结束：它被截断了，或者不是 UTF-8。'],
@@ -69,7 +70,7 @@ const OF_FILES: readonly Rule[] = [
   [/^it has no cell for the value$/, '没有值的单元格'],
   [/^the export left out its value, which was too large$/, '它的值太大，导出时被省略了'],
   [/^only a string can have a value that is not JSON$/, '除 string 外，其他类型的值必须是 JSON'],
-  [/^its ttl is not a whole number of seconds above 0$/, 'ttl 不是大于 0 的整数秒'],
+  [/^its ttl is not a whole number of seconds above 0.*$/, 'ttl 不是大于 0 的整数秒（请只写数字，如 86400）'],
 ]
 
 export const BULK: readonly Rule[] = [...OF_JOBS, ...OF_KEYS, ...OF_FILES]

@@ -63,11 +63,15 @@ describe('a table to import', () => {
     ])
   })
 
+  it('has no key made of its row of totals', async () => {
+    expect(await read('key,value,ttl\ntotal,5,60\nTotal,,60\n')).toEqual(['2 total=5', '3: it looks like a row of totals'])
+  })
+
   it('is noticed if an export wrote it and it is cut off', async () => {
     expect(await read('key,type,ttl,value,slot,node,note\r\na,string,,whole,1,n,\r\nb,string,,hal')).toEqual(['2 a=whole', '3: it is cut off', FLAWS.cut])
   })
 
-  it.each([['no header', 'a,1\nb,2\n'], ['same meaning', 'key,value,Value\n'], ['UTF-8', Buffer.from('key,value\nk,\xe9t\xe9\n', 'latin1')], ['workbook', 'PK\x03\x04'], ['empty', '']])('is refused with the cause: %s', async (cause, file) => {
+  it.each([['no header', 'a,1\nb,2\n'], ['same meaning', 'key,value,Value\n'], ['UTF-8', Buffer.from('key,value\nk,\xe9t\xe9\n', 'latin1')], ['workbook', 'PK\x03\x04'], ['empty', ''], ['one JSON document', '[\n{"key":"a"}]']])('is refused with the cause: %s', async (cause, file) => {
     await expect(read(file)).rejects.toThrow(cause)
   })
 })

@@ -25,8 +25,8 @@ export interface Delivery {
   readonly replies: readonly RespValue[]
   /** The first error among the replies. */
   readonly failure: string | undefined
-  /** This try or an earlier one was not answered, so it may have run. */
-  readonly wasLost: boolean
+  /** Why this try or an earlier one was not answered. Then it may have run. */
+  readonly loss: string | undefined
   readonly at: NodeAddress | undefined
   readonly isAsked: boolean
 }
@@ -42,8 +42,8 @@ export function reasonOf(message: Bytes): string {
 }
 
 /** A write that was not done. If a try went unanswered, nobody knows whether that one did it. */
-export function undone({ failure, wasLost, at }: Delivery, whySkipped?: string): Result {
-  if (wasLost) return { outcome: 'unknown', reason: failure ?? 'the first try was not answered, and the second found nothing to do', at }
+export function undone({ failure, loss, at }: Delivery, whySkipped?: string): Result {
+  if (loss !== undefined) return { outcome: 'unknown', reason: loss, at }
   return { outcome: failure === undefined ? 'skipped' : 'failed', reason: failure ?? whySkipped, at }
 }
 
@@ -119,8 +119,9 @@ function mayPass({ fate, reply }: Routed): boolean {
 
 function deliveryOf(own: readonly Routed[], before: Delivery | undefined): Delivery {
   const { reply, at, isAsked } = own.find((each) => each.reply.type === 'error') ?? own.at(-1)!
-  const wasLost = before?.wasLost === true || own.some(({ fate }) => fate === 'lost')
-  return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, wasLost, at, isAsked }
+  const lost = own.find(({ fate }) => fate === 'lost')?.reply
+  const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost.message) : undefined)
+  return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, loss, at, isAsked }
 }
 
 async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {

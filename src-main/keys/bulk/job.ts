@@ -60,7 +60,7 @@ export class Job {
   get report(): JobReport {
     const { jobId, ledger, saved, options: { connectionId, connectionName, order, targetName } } = this
     const walk = this.#walk?.progress ?? this.#lastWalk
-    const doneShare = walk === undefined ? this.fileShare : walk.shards.reduce((sum, shard) => sum + shard.doneShare, 0) / Math.max(1, walk.shards.length)
+    const doneShare = walk === undefined ? this.fileShare : this.#doneShareOf(walk)
     return {
       jobId, connectionId, connectionName, order, targetName, state: this.#state, startedAtMs: this.#startedAtMs, endedAtMs: this.#endedAtMs, doneShare, total: ledger.total,
       nodes: this.#nodes(walk), walk, remarks: this.#remarks, listedCount: ledger.listedCount, unlistedCount: ledger.unlistedCount, saved,
@@ -147,6 +147,14 @@ export class Job {
       else if (restartCount > 0) this.remark({ text: 'The scan of this shard began anew here, after a failover or a broken connection.', node, detail: failure, isGap: false })
     }
     if (unservedSlotCount > 0 || this.options.source.primaries.length === 0) this.remark({ text: 'Some slots have no primary, so nobody could be asked for their keys.', isGap: true })
+  }
+
+  /** A scan is ahead of the work on the keys that it has found. */
+  #doneShareOf({ shards }: WalkProgress): number {
+    const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
+    const foundCount = this.#isChecking ? 0 : sum(shards.map((shard) => shard.foundCount))
+    const scannedShare = sum(shards.map(({ doneShare }) => doneShare)) / Math.max(1, shards.length)
+    return foundCount === 0 ? scannedShare : scannedShare * Math.min(1, sum(Object.values(this.ledger.total)) / foundCount)
   }
 
   get #state(): JobReport['state'] {

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { formatAddress } from '../../explorer/address.ts'
 import { type Command, type Courier, type Delivery, reasonOf } from './courier.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { readInPieces, type Sighting } from './read-in-pieces.ts'
@@ -20,7 +21,8 @@ const SAMPLE_COUNT = '64'
 /** Reads keys with their values and expiries, and never much more than one piece at a time. */
 export class KeyReader {
   readonly #courier: Courier
-  #asksFieldExpiry = true
+  /** The addresses of nodes whose hashes have no fields that expire. */
+  readonly #withoutFieldExpiry = new Set<string>()
 
   constructor(courier: Courier) {
     this.#courier = courier
@@ -65,15 +67,15 @@ export class KeyReader {
       unsteady.push(sighting)
       return []
     }))
-    await sink.takeWhole(await this.#withFieldExpiries(pieces, sink))
+    await sink.takeWhole(await this.#withFieldExpiries(pieces, sink, [...new Set(portion.map(({ at }) => at))].map(formatAddress)))
     return unsteady
   }
 
-  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink): Promise<readonly Piece[]> {
+  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink, addresses: readonly string[]): Promise<readonly Piece[]> {
     const hashes = pieces.flatMap((piece) => (piece.value.form === 'hash' ? [{ piece, key: piece.key, fields: piece.value.fields }] : []))
-    if (!this.#asksFieldExpiry || hashes.length === 0) return pieces
+    if (hashes.length === 0 || addresses.every((address) => this.#withoutFieldExpiry.has(address))) return pieces
     const deliveries = await this.#courier.deliver(hashes.map(({ key, fields }) => ({ key, commands: [fieldExpiryCommand(key, fields)] })))
-    if (deliveries.every(({ failure }) => isUnknownCommand(failure))) this.#asksFieldExpiry = false
+    for (const { failure, at } of deliveries) if (isUnknownCommand(failure)) this.#withoutFieldExpiry.add(formatAddress(at!))
     const read = hashes.flatMap(({ piece, key, fields }, index) => unlessMissed(key, sink, () => {
       const { failure, replies: [reply] } = deliveries[index]!
       if (isUnknownCommand(failure)) return [piece]

@@ -46,7 +46,7 @@ export class KeyWriter {
     const filled = await this.#deliverSome(pieces.map(({ value }, index) => drafts[index] === undefined ? undefined : fillErrand(drafts[index], value, true)))
     const early = pieces.map((piece, index) => unfit(piece, filled[index]))
     const published = await this.#deliverSome(pieces.map((piece, index) => (early[index] === undefined ? this.#publishErrand(piece, drafts[index]) : undefined)))
-    const results = early.map((result, index) => result ?? this.#resultOf(published[index]!))
+    const results = early.map((result, index) => result ?? this.#resultOf(pieces[index]!, published[index]!))
     await this.#discard(drafts.filter((draft, index): draft is Bytes => draft !== undefined && results[index]!.outcome !== 'done'))
     return results
   }
@@ -61,7 +61,7 @@ export class KeyWriter {
       // A replica that has taken over may lack earlier pieces, and a full node may have evicted them.
       if (Number(replyBytes(filled!.replies.at(-1))) !== length) return { outcome: 'failed', reason: 'a part of its value was lost on the node while it was written', at: filled!.at }
       if (piece.hasMore) return undefined
-      return unfit(piece, filled) ?? this.#resultOf((await this.#courier.deliver([this.#publishErrand(piece, draft)]))[0]!)
+      return unfit(piece, filled) ?? this.#resultOf(piece, (await this.#courier.deliver([this.#publishErrand(piece, draft)]))[0]!)
     }
     return {
       add: async (piece) => {
@@ -85,8 +85,10 @@ export class KeyWriter {
     return { key, commands: [['SET', key, bytes, ...(ttlMs === undefined ? [] : ['PX', ttlMs]), ...(this.#replaces ? [] : ['NX'])]] }
   }
 
-  #resultOf(delivery: Delivery): Result {
+  #resultOf(piece: Piece, delivery: Delivery): Result {
     const { failure, replies, at } = delivery
+    // The draft got its expiry first, and didn't live until it was renamed.
+    if (failure === 'ERR no such key' && hasExpired(piece)) return { outcome: 'gone', at }
     if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
     return failure === undefined && ['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '') ? { outcome: 'done', at } : undone(delivery, EXISTS)
   }
@@ -97,9 +99,9 @@ export class KeyWriter {
     return errands.map((errand) => errand && deliveries[next++])
   }
 
-  /** If this fails, the drafts expire. */
+  /** A draft loses its expiry just before it is renamed. It gets one again, in case the user may not send UNLINK. */
   async #discard(drafts: readonly Bytes[]): Promise<void> {
-    await this.#courier.deliver(drafts.map((draft) => ({ key: draft, commands: [['UNLINK', draft]], isOnce: true })))
+    await this.#courier.deliver(drafts.map((draft) => ({ key: draft, commands: [['PEXPIRE', draft, '1000'], ['UNLINK', draft]], isOnce: true })))
   }
 }
 

@@ -43,7 +43,7 @@ export class LinesParser implements ItemParser {
   }
 
   #begin({ version }: Record<string, unknown>): FileItem[] {
-    if (version !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
+    if (Number(version) !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
     const items = [...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])]
     this.#awaitsEnd = true
     this.#keyCount = 0

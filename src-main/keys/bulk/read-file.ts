@@ -15,11 +15,17 @@ export async function* itemsOfFile(chunks: AsyncIterable<Buffer> | Iterable<Buff
     if (decoder === undefined && OTHER_FILES.test(chunk.toString('latin1', 0, 9))) throw new BulkRefusal('this is a workbook, an archive or a snapshot; only CSV and JSON Lines can be imported')
     decoder ??= new TextDecoder(encodingOfFile(chunk), { fatal: true })
     const text = decoded(decoder, chunk)
-    parser ??= /^[ \t\r\n]*\{[ \t]*"/.test(text) ? new LinesParser() : new TableParser(text)
+    parser ??= parserFor(text)
     yield parser.push(text, false)
   }
   if (decoder === undefined || parser === undefined) throw new BulkRefusal('this file is empty')
   yield parser.push(lastOf(decoder), true)
+}
+
+function parserFor(head: string): ItemParser {
+  if (/^[ \t\r\n]*(\[[ \t\r\n]*\{|\{[ \t]*[\r\n])/.test(head)) throw new BulkRefusal('this file is one JSON document, but JSON Lines has one object in each line')
+  // A comment may come first. It is then reported as a bad line.
+  return /^((#|\/\/|```)[^\r\n]*[\r\n]|[ \t\r\n])*\{[ \t]*"/.test(head) ? new LinesParser() : new TableParser(head)
 }
 
 function decoded(decoder: InstanceType<typeof TextDecoder>, chunk: Buffer): string {

@@ -42,8 +42,9 @@ export function withFieldExpiries(fields: readonly Field[], hpttl: RespValue | u
   return { form: 'hash', fields: fields.map(([name, value], index) => (expiries[index] === undefined ? [name, value] : [name, value, expiries[index]])) }
 }
 
+/** The node says so itself. A read-only connection doesn't even send such a command. */
 export function isUnknownCommand(failure: string | undefined): boolean {
-  return failure?.startsWith('ERR unknown command') === true
+  return /^ERR unknown command|this node does not know the command/.test(failure ?? '')
 }
 
 /** How many elements to ask for next, so that they make about one piece. */

@@ -24,6 +24,7 @@ const NAMES: readonly (readonly [Column, RegExp])[] = [
   ['key', /^(redis[ _-]?)?keys?([ _-]?names?)?$|^键(名称?)?$/], ['value', /^values?$|^值$/], ['type', /^type$|^类型$/],
   ['ttl', /^(ttl|expiry|expires?)([ _-]?\(?(s|secs?|seconds)\)?)?$|^过期时间$/], ['note', /^note$/],
 ]
+const TOTALS = /^((grand )?total|sum|合计|总计):?$/i
 const DELIMITERS = [',', ';', '\t', '|']
 const MOST_LINES_ABOVE = 20
 const MOST_ROW_CHARS = 2 * 1024 * 1024
@@ -93,6 +94,7 @@ export class TableParser implements ItemParser {
       if (key === undefined) throw new KeyTrouble('it has no key')
       if (cells.slice(names.length).some((each) => each !== '')) throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
       if (cells.length <= columns.get('value')!) throw new KeyTrouble('it has no cell for the value')
+      if (!this.#isExport && cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble('it looks like a row of totals')
       if (cell('note') === CSV_NOTES.tooLarge) throw new KeyTrouble('the export left out its value, which was too large')
       const type = asciiTrim(textFromBytes(bytesFromExact(cell('type')))) || 'string'
       return [{ line, piece: { key, type, value: this.#valueOf(asciiLower(type), cell('value')), expiresAtMs: expiryOf(asciiTrim(cell('ttl'))), part: 1, hasMore: false } }]
@@ -111,7 +113,7 @@ export class TableParser implements ItemParser {
 
 function expiryOf(ttl: string): number | undefined {
   if (ttl === '' || ttl === '-1') return undefined
-  if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl)) throw new KeyTrouble('its ttl is not a whole number of seconds above 0')
+  if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl)) throw new KeyTrouble('its ttl is not a whole number of seconds above 0 (write it in plain digits, like 86400)')
   return Date.now() + parseInt(ttl, 10) * 1000
 }
 

@@ -60,7 +60,7 @@
   {#if job.remarks.length > 0 || job.state === 'stopped'}
     <ul data-testid="bulk-remarks">
       {#each job.remarks as { text: words, node, detail, isGap }, at (at)}
-        <li class:gap={isGap}>{#if node !== undefined}<NodeTag {node} />{/if} {app.messages.told(words)} {#if detail !== undefined}<span class="detail">{app.messages.told(detail)}</span>{/if}</li>
+        <li class:gap={isGap}>{#if node !== undefined}<NodeTag {node} /> ·{/if} {app.messages.told(words)} {#if detail !== undefined}<span class="detail">{app.messages.told(detail)}</span>{/if}</li>
       {/each}
       {#if job.state === 'stopped'}<li>{text.stoppedHint}</li>{/if}
     </ul>

@@ -51,6 +51,7 @@
     width: 100%;
     border-collapse: collapse;
     font-variant-numeric: tabular-nums;
+    table-layout: fixed;
   }
 
   th,

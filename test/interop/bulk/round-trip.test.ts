@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { pathToFileURL } from 'node:url'
 import type { Redis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -110,6 +109,11 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
     expect(readFileSync(join(lab.home, 'busy.jsonl'), 'utf8').split('\n').slice(1)).toEqual(['{"end":true,"keyCount":0,"isComplete":false}', ''])
   })
 
+  it('a hash is exported over a read-only connection to a server that knows no expiry of fields', async () => {
+    await redis.client.hset('h', 'f', 'v')
+    expect((await exported(await lab.connect(servers[0]!.port, { readOnly: true }), 'jsonl')).job).toMatchObject({ state: 'complete', total: { done: 1 } })
+  })
+
   it('fields of a hash keep their expiry, or the key fails where the server has no such thing', async () => {
     await valkey.client.hset('h', 'stays', '1', 'goes', '2')
     await valkey.client.call('HEXPIRE', 'h', '5000', 'FIELDS', '1', 'goes')
@@ -124,11 +128,15 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
     await redis.client.setrange('huge', 100 * 1024 * 1024 - 3, 'end')
     for (let at = 0; at < 100; at++) await redis.client.setrange('huge', at * 1024 * 1024, Buffer.alloc(1_000_000, 128 + at))
     const digestAt = (client: Redis): Promise<unknown> => client.eval("return redis.sha1hex(redis.call('GET', 'huge'))", 0)
-    const delays = monitorEventLoopDelay()
-    delays.enable()
+    let [last, longestMs] = [process.threadCpuUsage(), 0]
+    const meter = setInterval(() => {
+      const { user, system } = process.threadCpuUsage(last)
+      ;[last, longestMs] = [process.threadCpuUsage(), Math.max(longestMs, (user + system) / 1000)]
+    }, 1)
     const { saved } = await lab.run(redis.id, { kind: 'export', filter: ALL, format: 'jsonl', path: join(lab.home, 'huge') })
     await copy(redis.id, valkey.id)
-    process.stdout.write(`longest wait of the main thread: ${Math.round(delays.max / 1e6)} ms\n`)
+    clearInterval(meter)
+    process.stdout.write(`longest task of the main thread: ${Math.round(longestMs)} ms of the processor\n`)
     expect(await digestAt(valkey.client)).toBe(await digestAt(redis.client))
     await valkey.client.flushall()
     await lab.import(valkey.id, readFileSync(saved!.path))
