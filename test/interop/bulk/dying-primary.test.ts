@@ -46,7 +46,7 @@ for (const kind of ['slotscope', 'redis-server', 'valkey-9'] as const) {
 
     if (isAll || kind !== 'redis-server') it('says what a primary without a replica has done, and what nobody knows', async () => {
       const { sandbox, ports, nodes, connectionId } = await filledCluster(0)
-      const jobId = await lab.start(connectionId, DELETE, 'gentle')
+      const jobId = await lab.start(connectionId, DELETE, 'normal')
       await holdHalfway(nodes[1], KEYS_A_NODE + 10)
       const leftOnDead = new Set(await nodes[1].keys('old:*'))
       await sandbox.kill(ports[1])
@@ -73,7 +73,7 @@ for (const kind of ['slotscope', 'redis-server', 'valkey-9'] as const) {
     if (isAll || kind === 'redis-server') it('follows a failover, and notices keys that a replica brings back', async () => {
       const { sandbox, ports, nodes, connectionId } = await filledCluster(1)
       const heir = await cutOffReplica(nodes[1])
-      const jobId = await lab.start(connectionId, DELETE, 'gentle')
+      const jobId = await lab.start(connectionId, DELETE, 'normal')
       await holdHalfway(nodes[1], KEYS_A_NODE + 10)
       await sandbox.kill(ports[1])
       const job = await lab.ended(jobId)
