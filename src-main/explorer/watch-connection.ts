@@ -1,5 +1,5 @@
 import { AbstractConnector, Redis, type RedisOptions } from 'ioredis'
-import type { Socket } from 'node:net'
+import { Socket } from 'node:net'
 import type { RespValue } from '../engine/resp/reply-value.ts'
 import { bytesFromText } from '../engine/text.ts'
 import { parseInfoFields } from './cluster-nodes-text.ts'
@@ -9,6 +9,7 @@ import type { NodeStream } from './connect/node-stream.ts'
 import { failureOfError, failureOfReply, ConnectFailure } from './connect-failure.ts'
 import type { Credentials } from './credentials.ts'
 import type { NodeAddress } from './hop-trace.ts'
+import { noteOwnSocket } from './own-sockets.ts'
 import { isSentinelInfo } from './sentinel/sentinel-mode.ts'
 
 export interface WatchConnectionOptions {
@@ -44,6 +45,7 @@ export class WatchConnection {
   static async open(options: WatchConnectionOptions): Promise<WatchConnection> {
     const { path } = options
     const stream = await path.dial(options.address, options.timeoutMs)
+    if (stream instanceof Socket) noteOwnSocket(stream)
     const redis = new Redis(redisOptions(options, stream))
     const connection = new WatchConnection(redis, options.address)
     try {
