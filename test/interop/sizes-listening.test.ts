@@ -96,7 +96,7 @@ async function followThroughReshardAndFailover(cluster: TribCluster, connectionI
   await until('the replica has all keys', async () => (await replica.call('dbsize')) === 6301)
   for (const node of [first, third]) await until('the replica is known', async () => (await node.text('cluster', 'nodes')).includes(`slave ${cluster.ids[1]}`))
   await until('the app knows the replica', async () => (await page.value('monitor.nodes', { connectionId })).some(({ role }) => role === 'replica'))
-  await page.value('sizes.start', { connectionId, ...CHOICES, filter: { pattern: 'more*' }, oneIn: 10, speed: 'normal' })
+  await page.value('sizes.start', { connectionId, ...CHOICES, filter: { pattern: 'more*' }, oneIn: 10, speed: 'gentle' })
   await untilReport(connectionId, ({ keyCount }) => keyCount > 0)
   await second.crash()
   await hearAt(replica, 'failed-over')
