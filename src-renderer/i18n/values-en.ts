@@ -60,7 +60,7 @@ export const valuesEn = {
 
     edit: 'Edit',
     formatReadOnly: 'This format is only shown. The stored bytes can be edited as “Exact bytes”.',
-    tooLongToEdit: 'This value is too long to edit here.',
+    tooLongToEdit: 'Only values of up to 32 KB and 3,000 lines are edited here.',
     hasHidden: 'It has bytes that a text field would change. Edit it as “Exact bytes”.',
     draft: (format: string) => `Your draft (${format})`,
     copyDraft: 'Copy your draft',

@@ -62,7 +62,7 @@ export const valuesZh: typeof valuesEn = {
 
     edit: '编辑',
     formatReadOnly: '这种格式只能查看。可以用“精确字节”编辑存储的字节。',
-    tooLongToEdit: '这个值太长，不能在这里编辑。',
+    tooLongToEdit: '这里只能编辑不超过 32 KB 和 3,000 行的值。',
     hasHidden: '其中有些字节会被文本框改动。请用“精确字节”编辑。',
     draft: (format) => `你的草稿（${format}）`,
     copyDraft: '复制草稿',

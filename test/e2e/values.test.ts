@@ -51,7 +51,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
   /** Nothing is wider than its place, axe finds nothing, and no text of a server has become an element. */
   async function lookAt(name: string, part = '[data-testid=value-panel]'): Promise<void> {
     await screenshot(page, `values-${name}-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
-    expect(await page.locator('.value-bar').evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length)).toBe(0)
+    expect(await page.locator('.value-bar, .value-table th:not(.tool)').evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length)).toBe(0)
     expect(await seriousFindings(page, part)).toEqual([])
     expect(await page.locator(`${part} img`).count()).toBe(0)
     expect(workbench.problems).toEqual([])
@@ -86,7 +86,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
     await expect.poll(() => draft.inputValue(), WAIT).toContain('paid')
     await page.locator('[data-testid=value-save]:enabled').waitFor()
     await client.set('order:1', '{"state":"cancelled"}', 'KEEPTTL')
-    await click('value-save')
+    await page.getByTestId('value-save').dblclick({ delay: 200 })
     await shows('value-text', 'cancelled')
     expect([await draft.inputValue(), await client.get('order:1')]).toEqual([expect.stringContaining('paid'), '{"state":"cancelled"}'])
     await lookAt('conflict')
@@ -179,8 +179,8 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
   })
 
   it.skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined).each([
-    ['json', JSON.stringify(Array.from({ length: 3500 }, (_, id) => ({ id, name: `第 ${id} 个` })))],
-    ['line', 'word 键'.repeat(16_000)],
+    ['json', JSON.stringify(Array.from({ length: 740 }, (_, id) => ({ id, name: `第 ${id} 个，共 740 个` })))],
+    ['line', 'word 键'.repeat(4096)],
     ['bytes', Buffer.alloc(32 * 1024, 0xfe)],
   ])('the longest %s that can be edited takes no task of 100 ms', async (name, value) => {
     await client.set(name, value)

@@ -101,6 +101,10 @@ describe('editing', () => {
     for (const text of ['"a\\x00', 'a', '"a" "b"', '']) expect(() => bytesFromTyped({ as: 'exact', text })).toThrow('double quotes')
   })
 
+  it('a text is editable up to 32 KB and 3,000 lines', async () => {
+    for (const text of ['x'.repeat(32_768), '\n'.repeat(2999)]) expect([(await show(text)).editable?.text === text, (await show(`${text}\n`)).isTooLongToEdit]).toEqual([true, true])
+  })
+
   it('the parts of a long text join to the whole, and none is editable', async () => {
     const text = 'a键😀'.repeat(40_000).slice(1)
     const parts = await Promise.all([0, 1, 2].map((part) => show(text, 'auto', part)))

@@ -3,13 +3,13 @@ import { decompress } from './decompress.ts'
 import type { Compression, Format, Serialisation, Shown } from './format-data.ts'
 import { javaOutline } from './java.ts'
 import { indented, jsonProblem } from './json-layout.ts'
-import { PART_BYTES, TOO_DEEP } from './limits.ts'
+import { TOO_DEEP } from './limits.ts'
 import { msgpackOutline } from './msgpack.ts'
 import { phpOutline } from './php.ts'
 import { pickleOutline } from './pickle.ts'
 import { plainFormatOf, plainView, wholeStretch } from './plain-view.ts'
 import { compressionOf, serialisationOf } from './signatures.ts'
-import { typedJson, typedText } from './typed-value.ts'
+import { typedJson } from './typed-value.ts'
 
 export type Decoding = Compression | Serialisation | 'auto'
 
@@ -39,9 +39,9 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
 }
 
 function decodedView(bytes: Buffer, format: Serialisation, part: number): Shown {
-  const typed = format === 'json' && bytes.length <= PART_BYTES.text ? typedText(bytes) : undefined
   const shown = plainView(wholeStretch(Buffer.from(OUTLINES[format](bytes))), 'text', part)
-  return { ...shown, formats: [format], editable: typed && typedJson(typed) }
+  const { editable, isTooLongToEdit } = plainView(wholeStretch(bytes), 'text', 0)
+  return { ...shown, formats: [format], isTooLongToEdit, editable: format === 'json' && editable !== undefined ? typedJson(editable) : undefined }
 }
 
 function jsonOutline(bytes: Buffer): string {

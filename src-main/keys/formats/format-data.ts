@@ -29,6 +29,7 @@ export interface Shown {
   readonly partCount: number
   /** Only if all of the value is there, and saving this unchanged gives the same bytes. */
   readonly editable?: TypedValue | undefined
+  readonly isTooLongToEdit?: boolean | undefined
   /** Why the value is not shown in the format that was chosen or that it seems to have. */
   readonly problem?: string | undefined
 }

@@ -15,13 +15,13 @@ export function jsonProblem(text: string): string | undefined {
   }
 }
 
-/** @param json must be valid @throws Error if it is too deep, or gets longer than `mostChars` */
-export function indented(json: string, mostChars = DECODED_BYTES): string {
+/** @param json must be valid @throws Error if it is too deep, or gets too long */
+export function indented(json: string): string {
   let level = 0
   let length = json.length
   const newLine = (): string => {
     if (level > DEEPEST_LEVEL) throw new Error(TOO_DEEP)
-    if ((length += 1 + 2 * level) > mostChars) throw new Error(TOO_LARGE)
+    if ((length += 1 + 2 * level) > DECODED_BYTES) throw new Error(TOO_LARGE)
     return `\n${'  '.repeat(level)}`
   }
   return json.replace(TOKEN, (token) => {

@@ -3,7 +3,9 @@ export const WHOLE_BYTES = 4 * 1024 * 1024
 /** The most that decompressing or decoding may produce. */
 export const DECODED_BYTES = 16 * 1024 * 1024
 export const DEEPEST_LEVEL = 100
-/** The page lays out a part at once. Escapes and hex take four characters a byte, so their parts are shorter. */
+/** A browser lays out a text field all at once, and more than this holds the page up. */
+export const EDITED = { bytes: 32 * 1024, lines: 3000 } as const
+/** Escapes and hex take four characters a byte, so their parts are shorter. */
 export const PART_BYTES = { text: 128 * 1024, exact: 32 * 1024, hex: 32 * 1024 } as const
 
 export const TOO_DEEP = `it is nested deeper than ${DEEPEST_LEVEL} levels`

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer'
 import { inQuotes } from '../../explorer/exact-text.ts'
 import type { PlainFormat, Shown } from './format-data.ts'
-import { PART_BYTES } from './limits.ts'
-import { typedText } from './typed-value.ts'
+import { EDITED, PART_BYTES } from './limits.ts'
+import { fitsTextField, typedText } from './typed-value.ts'
 
 /** Some bytes of a value, or all of them. */
 export interface Stretch {
@@ -33,7 +33,7 @@ function partCountOf(format: PlainFormat, sizeBytes: number): number {
 export function plainFormatOf({ bytes }: Stretch): PlainFormat {
   const start = bytes.subarray(0, characterStart(bytes, PART_BYTES.text))
   // A long text isn't edited, so it may have invisible characters and mixed line ends.
-  if (bytes.length > PART_BYTES.exact && isUtf8(start) && !start.includes(0)) return 'text'
+  if (bytes.length > EDITED.bytes && isUtf8(start) && !start.includes(0)) return 'text'
   return typedText(start) === undefined ? 'exact' : 'text'
 }
 
@@ -49,10 +49,11 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
   if (format === 'hex') return { ...shown, text: hexDump(bytes, startByte) }
   if (format === 'text') {
     const typed = typedText(bytes)
-    return { ...shown, text: typed?.text ?? bytes.toString('utf8'), editable: isWhole ? typed : undefined }
+    const text = typed?.text ?? bytes.toString('utf8')
+    return isWhole && fitsTextField(text) ? { ...shown, text, editable: typed } : { ...shown, text, isTooLongToEdit: true }
   }
   const text = inQuotes(bytes.toString('latin1'))
-  return { ...shown, text, editable: isWhole ? { text, as: 'exact' } : undefined }
+  return isWhole ? { ...shown, text, editable: { text, as: 'exact' } } : { ...shown, text, isTooLongToEdit: true }
 }
 
 /** The first place from `at` on that is not inside a character of UTF-8. */

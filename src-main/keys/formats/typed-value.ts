@@ -5,11 +5,19 @@ import { splitInlineArguments } from '../../engine/resp/inline.ts'
 import { bytesFromText } from '../../engine/text.ts'
 import type { TypedValue } from './format-data.ts'
 import { indented, inOneLine, jsonProblem } from './json-layout.ts'
+import { EDITED } from './limits.ts'
 
 /** What a text field would change, or what is rewritten on the way to the page because it can't be seen. */
 const FRAGILE = /(?![\t\n])[\p{Cc}\p{Cf}\u2028\u2029\u2065\u{e0000}-\u{e007f}]/u
 const BOM = '\ufeff'
-const MOST_INDENTED_CHARS = 256 * 1024
+
+export function fitsTextField(text: string): boolean {
+  return Buffer.byteLength(text) <= EDITED.bytes && hasFewLines(text)
+}
+
+function hasFewLines(text: string): boolean {
+  return text.split('\n', EDITED.lines + 1).length <= EDITED.lines
+}
 
 /** @returns undefined if a text field can't hold these bytes as plain text */
 export function typedText(bytes: Buffer): TypedValue | undefined {
@@ -22,15 +30,12 @@ export function typedText(bytes: Buffer): TypedValue | undefined {
   return FRAGILE.test(text) ? undefined : { text, as: 'text', hasBom, isCrlf }
 }
 
-/** @param typed must hold valid JSON */
+/** @param typed must hold valid JSON that is not too deep */
 export function typedJson(typed: TypedValue): TypedValue {
   const oneLine = (['compact', 'spaced'] as const).find((style) => inOneLine(typed.text, style) === typed.text)
-  try {
-    return { ...typed, as: 'json', oneLine, text: oneLine === undefined ? typed.text : indented(typed.text, MOST_INDENTED_CHARS) }
-  } catch {
-    // With indents it is too long for a text field, so it is edited as it is stored.
-    return { ...typed, as: 'json' }
-  }
+  const text = oneLine === undefined ? typed.text : indented(typed.text)
+  // If indents make it too long for a text field, it is edited as it is stored.
+  return hasFewLines(text) && text.length <= 2 * EDITED.bytes ? { ...typed, as: 'json', oneLine, text } : { ...typed, as: 'json' }
 }
 
 /** @throws Error if the text is not what it claims to be */

@@ -39,6 +39,11 @@
     isBusy = false
   }
 
+  /** The second half of a double click would replace a rival that the user hasn't seen yet. */
+  function saveOnClick(event: MouseEvent) {
+    if (event.detail <= 1) void save()
+  }
+
   function saveOnEnter(event: KeyboardEvent) {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && rival === undefined) void save()
   }
@@ -49,7 +54,7 @@
     <strong class="rest truncate">{words.draft(words.formats[draft.original.as])}</strong>
     <CopyButton text={() => draft.text} label={words.copyDraft} />
     <button type="button" class="button" data-testid="value-discard" onclick={() => (open.draft = undefined)}>{words.discard}</button>
-    <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={save}>{rival ? words.replace : words.save}</button>
+    <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={saveOnClick}>{rival ? words.replace : words.save}</button>
   </div>
   {#if problem}<p class="value-note bad" role="alert" data-testid="value-edit-problem">{problem}</p>{/if}
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}

@@ -86,7 +86,7 @@
   }
 
   .value-table .number.count {
-    width: 72px;
+    width: 86px;
   }
 
   .value-table .tool {

@@ -26,7 +26,7 @@
 <div class="value-scroll">
   {#if groups.length > 0}
     <table class="value-table" aria-label={words.groups}>
-      <thead><tr><th><Term term="consumer-group" text={words.group} /></th><th>{words.lastDelivered}</th><th class="number">{words.consumers}</th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>{words.lag}</th></tr></thead>
+      <thead><tr><th><Term term="consumer-group" text={words.group} /></th><th>{words.lastDelivered}</th><th class="number wide">{words.consumers}</th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>{words.lag}</th></tr></thead>
       <tbody>
         {#each groups as { name, consumerCount, pendingCount, lastDeliveredId, lag }, at (at)}
           <tr data-testid="group-row">
@@ -49,5 +49,9 @@
 <style>
   .value-table .number.short {
     width: 72px;
+  }
+
+  .value-table .number.wide {
+    width: 92px;
   }
 </style>

@@ -33,7 +33,7 @@
     if (isReadOnly) return app.messages.errors.READ_ONLY
     if (!opened || opened.editable) return undefined
     if (opened.formats.length > 1 || !['text', 'exact', 'json'].includes(opened.formats[0]!)) return words.formatReadOnly
-    return opened.partCount > 1 ? words.tooLongToEdit : words.hasHidden
+    return opened.isTooLongToEdit ? words.tooLongToEdit : words.hasHidden
   })
 
   $effect(() => {
