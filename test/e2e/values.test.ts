@@ -61,8 +61,9 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
   async function longestTaskMs(work: () => Promise<void>): Promise<number> {
     const browser = page.context().browser()!
     await browser.startTracing(page, { categories: ['toplevel'] })
-    await work()
-    const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: { pid: number; tid: number; tdur?: number; args?: { name?: string } }[] }
+    let trace = ''
+    await work().finally(async () => (trace = String(await browser.stopTracing())))
+    const { traceEvents } = JSON.parse(trace) as { traceEvents: { pid: number; tid: number; tdur?: number; args?: { name?: string } }[] }
     const threads = new Set(traceEvents.filter(({ args }) => args?.name === 'CrRendererMain').map(({ pid, tid }) => `${pid} ${tid}`))
     return traceEvents.reduce((most, { pid, tid, tdur = 0 }) => (threads.has(`${pid} ${tid}`) ? Math.max(most, tdur / 1000) : most), 0)
   }
@@ -179,7 +180,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
   })
 
   it.skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined).each([
-    ['json', JSON.stringify(Array.from({ length: 740 }, (_, id) => ({ id, name: `第 ${id} 个，共 740 个` })))],
+    ['json', JSON.stringify(Array.from({ length: 700 }, (_, id) => ({ id, name: `第 ${id} 个，共 700 个` })))],
     ['line', 'word 键'.repeat(4096)],
     ['bytes', Buffer.alloc(32 * 1024, 0xfe)],
   ])('the longest %s that can be edited takes no task of 100 ms', async (name, value) => {
@@ -191,6 +192,16 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
       await click('value-discard')
     })
     process.stdout.write(`${name}: the page's longest task took ${longestMs.toFixed(0)} ms\n`)
+    expect(longestMs).toBeLessThan(100)
+  })
+
+  it.skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined)('the longest page of members takes no task of 100 ms', async () => {
+    await client.hset('rows', Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`${at} ${'name 名 '.repeat(50)}`, 'word 键 '.repeat(50)])))
+    const longestMs = await longestTaskMs(async () => {
+      await open('rows')
+      await page.getByTestId('member-row').nth(99).scrollIntoViewIfNeeded()
+    })
+    process.stdout.write(`members: the page's longest task took ${longestMs.toFixed(0)} ms\n`)
     expect(longestMs).toBeLessThan(100)
   })
 

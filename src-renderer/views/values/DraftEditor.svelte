@@ -74,6 +74,11 @@
     min-height: 60px;
     margin: 0 var(--space-3) var(--space-2);
     resize: none;
+    /* A long text is laid out again if a scroll bar appears, or if the size of the field depends on it. */
+    overflow-y: scroll;
+    contain: strict;
+    font-variant: none;
+    text-rendering: optimizeSpeed;
   }
 
   .hint {

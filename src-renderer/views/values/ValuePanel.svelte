@@ -51,6 +51,15 @@
 
 <section class="panel" aria-label={words.panel} data-testid="value-panel" aria-busy={open.head.isLoading}>
   <KeyHeadBar {open} {connection} />
+  {#if download.progress}
+    {@const { name: savedName, doneBytes, sizeBytes } = download.progress}
+    <div class="value-bar saving" data-testid="value-saving">
+      <span class="rest truncate">{words.saving} <bdi class="mono">{savedName}</bdi></span>
+      <progress value={doneBytes} max={Math.max(1, sizeBytes)} aria-label={words.saving}></progress>
+      <span class="value-faint">{formatBytes(doneBytes)} / {formatBytes(sizeBytes)}</span>
+      <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>{app.messages.app.cancel}</button>
+    </div>
+  {/if}
   {#if open.head.failure}<div class="value-failure"><Failure failure={open.head.failure} testId="value-failure" /></div>{/if}
   {#if isDraftStranded}
     <DraftEditor {open} current={null} isReadOnly={connection.readOnly} />
@@ -62,15 +71,6 @@
     {#key type}<Collection {open} {type} isReadOnly={connection.readOnly} />{/key}
   {:else if head !== undefined}
     <div class="value-scroll"><EmptyState icon="box" title={words.unknownType(head.type)} hint={words.unknownTypeHint} /></div>
-  {/if}
-  {#if download.progress}
-    {@const { name: savedName, doneBytes, sizeBytes } = download.progress}
-    <div class="value-bar saving" data-testid="value-saving">
-      <span class="rest truncate">{words.saving} <bdi class="mono">{savedName}</bdi></span>
-      <progress value={doneBytes} max={Math.max(1, sizeBytes)} aria-label={words.saving}></progress>
-      <span class="value-faint">{formatBytes(doneBytes)} / {formatBytes(sizeBytes)}</span>
-      <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>{app.messages.app.cancel}</button>
-    </div>
   {/if}
 </section>
 
@@ -86,8 +86,7 @@
   }
 
   .saving {
-    margin-top: auto;
-    border-top: 1px solid var(--line);
+    border-bottom: 1px solid var(--line);
   }
 
   progress {
