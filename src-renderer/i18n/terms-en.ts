@@ -2,7 +2,6 @@
 
 export const termsEn = {
   termSource: 'Source: ',
-  scanWord: 'Scan',
   terms: {
     slot: {
       name: 'Slot',

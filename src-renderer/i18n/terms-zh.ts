@@ -5,7 +5,6 @@ import type { termsEn } from './terms-en.ts'
 
 export const termsZh: Wording<typeof termsEn> = {
   termSource: '出处：',
-  scanWord: '扫描',
   terms: {
     slot: {
       name: '槽（slot）',
@@ -170,7 +169,7 @@ export const termsZh: Wording<typeof termsEn> = {
       ],
     },
     'consumer-group': {
-      name: '消费者组（consumer group）',
+      name: '消费组（consumer group）',
       meaning: [
         '共同处理一个流的一组读取者：每个条目只交给其中一个。',
         '组会记住已读到的位置，以及哪些条目尚未确认。',

@@ -2,7 +2,6 @@
   import type { ShardProgress, WalkProgress } from '../../../src-main/contract/model.ts'
   import NodeTag from '../../components/NodeTag.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import Term from '../../components/Term.svelte'
   import { formatCount, formatShare } from '../../model/quantities.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -25,7 +24,6 @@
 
 <div class="walk" data-testid="walk">
   <div class="line">
-    <span><Term term="scan" text={app.messages.scanWord} /></span>
     <ul aria-label={text.label}>
       {#each shards.slice(0, MOST_SHARDS) as shard, at (at)}
         <li title={wordsOf(shard)} data-testid="walk-shard" data-state={shard.state}>
