@@ -10,7 +10,7 @@ import { KIND_NAMES, serverProgram } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 import { BrowsingUser } from './keys/browsing-user.ts'
 import { KEY_COUNT, LARGE_KEY, writeMillionKeys } from './keys/million-keys.ts'
-import { type OfBoth, VitalSigns } from './keys/vital-signs.ts'
+import { type LongestTasks, type OfBoth, VitalSigns } from './keys/vital-signs.ts'
 import { keepTable } from './results.ts'
 import { InspectedThreads } from './soak/inspected-threads.ts'
 import { openJsonSocket } from './soak/json-socket.ts'
@@ -26,7 +26,7 @@ interface Measured {
   readonly shownShare: number
   readonly serverShare: number
   readonly searchCount: number
-  readonly tasksMs: OfBoth
+  readonly tasksMs: LongestTasks
   readonly heapsBytes: readonly OfBoth[]
   readonly largeMs: number
   readonly largeTasksMs: OfBoth
@@ -47,6 +47,7 @@ export async function keys([minutesText = '10', ...named]: readonly string[]): P
     row('the highest share that the page showed', ({ shownShare }) => `${(100 * shownShare).toFixed(1)} %`),
     row('searches, each with the right count', ({ searchCount }) => String(searchCount)),
     row('longest task: page; app', ({ tasksMs }) => tasks(tasksMs)),
+    row("the app's longest in processor time", ({ tasksMs }) => `${tasksMs.appWorking.toFixed(0)} ms`),
     row("the page's heap with all keys listed, after the first and the last round", heap('page')),
     row("the app's heap, likewise", heap('app')),
     row('a value of 100 MB shows its first part after', ({ largeMs }) => `${largeMs.toFixed(0)} ms`),
@@ -98,7 +99,7 @@ async function browse(page: Page, signs: VitalSigns, nodes: SandboxInfo['nodes']
   const scanMs = performance.now() - startMs
   const serverShare = Math.max(...(await scanTimesMs(nodes)).map((busyMs, at) => busyMs - busyBeforeMs[at]!)) / scanMs
 
-  const [tasks, heapsBytes]: [OfBoth[], OfBoth[]] = [[], []]
+  const [tasks, heapsBytes]: [LongestTasks[], OfBoth[]] = [[], []]
   do {
     await user.round()
     tasks.push(await signs.longestTasksMs())
@@ -109,7 +110,8 @@ async function browse(page: Page, signs: VitalSigns, nodes: SandboxInfo['nodes']
 
   await signs.longestTasksMs()
   const largeMs = await openLargeValue(page)
-  const tasksMs = { page: Math.max(...tasks.map((each) => each.page)), app: Math.max(...tasks.map((each) => each.app)) }
+  const longest = (side: keyof LongestTasks): number => Math.max(...tasks.map((each) => each[side]))
+  const tasksMs = { page: longest('page'), app: longest('app'), appWorking: longest('appWorking') }
   const largeTasksMs = await signs.longestTasksMs()
   await screenshot(page, 'large-value')
   return { scanS: scanMs / 1000, shownShare: user.mostShownShare, serverShare, searchCount: user.searchCount, tasksMs, heapsBytes, largeMs, largeTasksMs }

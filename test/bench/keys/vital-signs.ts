@@ -6,7 +6,22 @@ export interface OfBoth {
   readonly app: number
 }
 
-const WATCH_DELAYS = "globalThis.delays = process.getBuiltinModule('node:perf_hooks').monitorEventLoopDelay({ resolution: 5 }); delays.enable()"
+export interface LongestTasks extends OfBoth {
+  /** The same as `app` in processor time. The rest is waiting for a core. */
+  readonly appWorking: number
+}
+
+/** Notes the longest wait of a timer that is due every 5 ms. */
+const WATCH_DELAYS = `{
+  const now = () => ((used) => [performance.now(), (used.user + used.system) / 1000])(process.threadCpuUsage())
+  let last = now()
+  globalThis.longest = [0, 0]
+  setInterval(() => {
+    const before = last
+    last = now()
+    longest = longest.map((ms, at) => Math.max(ms, last[at] - before[at]))
+  }, 5).unref()
+}`
 
 /** Tasks and memory of the two main threads: the page's, and the app's, where the services run. */
 export class VitalSigns {
@@ -31,9 +46,10 @@ export class VitalSigns {
   }
 
   /** By the clock on the wall, since the last call. The browser only tells of tasks from 50 ms on, so 0 means that there was none. */
-  async longestTasksMs(): Promise<OfBoth> {
+  async longestTasksMs(): Promise<LongestTasks> {
     const page = await this.#page.evaluate(() => Math.max(0, ...(window as unknown as { durations: number[] }).durations.splice(0)))
-    return { page, app: await this.#threads.evaluate('((ms) => (delays.reset(), ms))(delays.max / 1e6)') }
+    const take = (at: number): Promise<number> => this.#threads.evaluate(`longest.splice(${at}, 1, 0)[0]`)
+    return { page, app: await take(0), appWorking: await take(1) }
   }
 
   /** After collecting the garbage. That is a long task of our own making, so the tasks up to here are forgotten. */
