@@ -8,6 +8,12 @@ import type { Surroundings } from './surroundings.ts'
 const SPARE_ROWS = 50
 const MOST_ROWS = 300
 
+interface Search {
+  readonly connectionId: string
+  readonly filter: KeyFilter
+  readonly separator: string | undefined
+}
+
 /** The page's end of one search: the rows near those in sight, and the facts of their keys. */
 export class KeyResults {
   readonly connectionId: string
@@ -21,13 +27,15 @@ export class KeyResults {
   scrollTopPx = 0
   readonly #around: Surroundings
   readonly #searchId: Promise<string | undefined>
+  readonly #onFoundByName: (name: string) => void
   #inSight: RowWindow = { first: 0, end: 0 }
   #isLoading = false
   #isLoadDue = false
   #isReadingFacts = false
 
-  constructor(around: Surroundings, connectionId: string, filter: KeyFilter, separator: string | undefined) {
+  constructor(around: Surroundings, { connectionId, filter, separator }: Search, onFoundByName: (name: string) => void) {
     this.#around = around
+    this.#onFoundByName = onFoundByName
     this.connectionId = connectionId
     this.filter = filter
     this.#searchId = around.bridge.call('keys.search', { connectionId, filter, separator, speed: around.settings.scanSpeed }).then((result) => this.#valueOf(result)?.searchId)
@@ -56,9 +64,16 @@ export class KeyResults {
       this.#isLoadDue = false
       const first = Math.max(0, this.#inSight.first - SPARE_ROWS)
       const count = Math.min(MOST_ROWS, this.#inSight.end + SPARE_ROWS - first)
-      this.view = this.#valueOf(await this.#around.bridge.call('keys.rows', { searchId, first, count, speed: this.#around.settings.scanSpeed })) ?? this.view
+      const view = this.#valueOf(await this.#around.bridge.call('keys.rows', { searchId, first, count, speed: this.#around.settings.scanSpeed }))
+      if (view !== undefined) this.#take(view)
     }
     this.#isLoading = false
+  }
+
+  #take(view: KeyListView): void {
+    const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
+    this.view = view
+    if (hasJustEnded && view.progress === undefined && view.keyCount === 1) this.#onFoundByName(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
   }
 
   /** The names of the keys in sight. */

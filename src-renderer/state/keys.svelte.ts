@@ -56,22 +56,27 @@ export class Keys {
     this.#turnToList()
   }
 
-  /** Turns to the list and searches. */
+  /** Turns to the list and searches. A key that is found by its name opens. */
   search(filter: KeyFilter): void {
-    const { selectedId } = this.#around.connections
-    if (selectedId === undefined) return
-    this.#results = new KeyResults(this.#around, selectedId, filter, this.separator)
-    this.#isOutdated = false
+    this.#begin(filter, (name) => (this.opened = name))
     this.#turnToList()
   }
 
   scanAgain(): void {
-    this.search(this.results?.filter ?? ALL_KEYS)
+    this.#begin(this.results?.filter ?? ALL_KEYS)
   }
 
   /** Keys were added or removed, so the list scans again when it is next in sight. */
   outdate(): void {
     this.#isOutdated = true
+  }
+
+  #begin(filter: KeyFilter, onFoundByName?: (name: string) => void): void {
+    const { selectedId } = this.#around.connections
+    if (selectedId === undefined) return
+    const results: KeyResults = new KeyResults(this.#around, { connectionId: selectedId, filter, separator: this.separator }, (name) => results === this.results && onFoundByName?.(name))
+    this.#results = results
+    this.#isOutdated = false
   }
 
   #turnToList(): void {

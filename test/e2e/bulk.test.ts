@@ -5,16 +5,14 @@ import { Redis } from 'ioredis'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningSandbox, startSandbox } from '../../src-main/library.ts'
-import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
+import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { SAVED_FORMS } from '../support/saved-forms.ts'
 import { seriousFindings } from './accessible.ts'
+import { storyLooks } from './story-looks.ts'
 import { connectTo, Workbench } from './workbench.ts'
 
-/** SLOTSCOPE_STORIES=all takes all eight combinations. */
-const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
-  .flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1440, height: 900 }, { width: 1024, height: 700 }].map((size) => ({ ...size, colorScheme, locale }))))
-  .filter((_, at) => process.env.SLOTSCOPE_STORIES === 'all' || at === 0)
+const LOOKS = storyLooks('en light 1440')
 const MARKUP = '<img src=x onerror=alert(1)>键'
 /** `{a}` is a slot of the third primary, which dies. */
 const HOSTILE = [`${MARKUP}{a}`, '=1+1{a}', 'user\u202enimda{a}', `${'long:'.repeat(60)}{a}`]

@@ -3,15 +3,13 @@ import { Redis } from 'ioredis'
 import Papa from 'papaparse'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
+import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { seriousFindings } from './accessible.ts'
+import { storyLooks } from './story-looks.ts'
 import { startSandbox, Workbench } from './workbench.ts'
 
-/** SLOTSCOPE_STORIES=all takes all eight combinations of language, theme and size. */
-const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
-  .flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1440, height: 900 }, { width: 1024, height: 700 }].map((size) => ({ ...size, colorScheme, locale }))))
-  .filter((_, at) => process.env.SLOTSCOPE_STORIES === 'all' || at === 0)
+const LOOKS = storyLooks('en light 1440')
 /** In slot 3300, which the first primary serves. */
 const KEY = '{b}<img/src=x/onerror=alert(1)>键مفتاح'
 const FORMULA = '=HYPERLINK(A1)<b>'

@@ -1,16 +1,14 @@
 import { readFileSync } from 'node:fs'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
+import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { SAVED_FORMS } from '../support/saved-forms.ts'
 import { seriousFindings } from './accessible.ts'
+import { storyLooks } from './story-looks.ts'
 import { connectTo, startSandbox, Workbench } from './workbench.ts'
 
-/** Each language, theme and size once. SLOTSCOPE_STORIES=all takes all eight combinations. */
-const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
-  .flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1440, height: 900 }, { width: 1024, height: 700 }].map((size) => ({ ...size, colorScheme, locale }))))
-  .filter((_, at, all) => process.env.SLOTSCOPE_STORIES === 'all' || at === 0 || at === all.length - 1)
+const LOOKS = storyLooks('en light 1440', 'zh dark 1024')
 const SCENARIO = readFileSync(new URL('../sim/scenarios/identity-survives-power-loss.json', import.meta.url), 'utf8')
 const HOSTILE = '<img src=x onerror=alert(1)>场景'
 const WAIT = { timeout: 60_000 }

@@ -2,16 +2,14 @@ import { Cluster } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { startCluster } from '../explorer/small-cluster.ts'
-import { CHROMIUM, type Look, screenshot, terminalText } from '../support/browser.ts'
+import { CHROMIUM, screenshot, terminalText } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { stopNodes, type TestNode } from '../support/redis-nodes.ts'
 import { seriousFindings } from './accessible.ts'
+import { storyLooks } from './story-looks.ts'
 import { connectTo, Workbench } from './workbench.ts'
 
-/** The tightest look. SLOTSCOPE_STORIES=all takes all eight combinations of language, theme and size. */
-const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
-  .flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1024, height: 700 }, { width: 1440, height: 900 }].map((size) => ({ ...size, colorScheme, locale }))))
-  .filter((_, at) => process.env.SLOTSCOPE_STORIES === 'all' || at === 0)
+const LOOKS = storyLooks('en light 1024')
 const WAIT = { timeout: 40_000 }
 const LONG = { timeout: 180_000 }
 const NAME = 'shop <b>商店</b>'

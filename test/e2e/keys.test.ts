@@ -2,17 +2,15 @@ import { Cluster } from 'ioredis'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { keySlot } from '../../src-main/engine/key-slot.ts'
-import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
+import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { HOSTILE_CORPUS } from '../support/hostile-corpus.ts'
 import { isMissing } from '../support/program.ts'
 import { seriousFindings } from './accessible.ts'
 import { fromMenuOf } from './breaking.ts'
+import { storyLooks } from './story-looks.ts'
 import { startSandbox, Workbench } from './workbench.ts'
 
-/** One combination; SLOTSCOPE_STORIES=all takes all eight. */
-const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
-  .flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1440, height: 900 }, { width: 1024, height: 700 }].map((size) => ({ ...size, colorScheme, locale }))))
-  .filter((_, at) => process.env.SLOTSCOPE_STORIES === 'all' || at === 1)
+const LOOKS = storyLooks('en light 1024')
 const WAIT = { timeout: 30_000 }
 const MARKUP = '<img src=x onerror=alert(1)>键'
 const USER_COUNT = 3000
@@ -101,6 +99,11 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
     await search('user:10?', 10)
     await search(MARKUP, 1)
     await page.locator('[role=treeitem][aria-selected=true]').waitFor()
+    await page.getByTestId('keys-page-sizes').click()
+    await page.getByTestId('sizes-start').click()
+    await page.getByRole('button', { name: 'shop:队列' }).first().click()
+    // The list still has the key that was found by its name, and must not open that one again.
+    await expect.poll(() => page.getByTestId('value-panel').innerText(), WAIT).toContain('shop:队列')
     await search('cart', 0)
     await lookAt('no-name')
     await page.getByTestId('keys-search-inside').click()

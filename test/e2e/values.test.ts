@@ -3,15 +3,13 @@ import { Cluster } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sample } from '../keys/values-samples.ts'
-import { CHROMIUM, type Look, screenshot } from '../support/browser.ts'
+import { CHROMIUM, screenshot } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { seriousFindings } from './accessible.ts'
+import { storyLooks } from './story-looks.ts'
 import { startSandbox, Workbench } from './workbench.ts'
 
-/** The narrow window in Chinese. SLOTSCOPE_STORIES=all takes all eight combinations. */
-const LOOKS: readonly Look[] = (['en-US', 'zh-CN'] as const)
-  .flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1440, height: 900 }, { width: 1024, height: 700 }].map((size) => ({ ...size, colorScheme, locale }))))
-  .filter((_, at, all) => process.env.SLOTSCOPE_STORIES === 'all' || at === all.length - 1)
+const LOOKS = storyLooks('zh dark 1024')
 const HOSTILE = '<img src=x onerror=alert(1)>键'
 const WAIT = { timeout: 30_000 }
 const HUGE_BYTES = 100 * 2 ** 20

@@ -22,14 +22,9 @@
   let isMaking = $state(false)
   /** What a new key's name begins with: the folder of the one that is open. */
   const prefix = $derived(opened === undefined || opened.startsWith('"') || !opened.includes(app.settings.separator) ? '' : opened.slice(0, opened.lastIndexOf(app.settings.separator) + app.settings.separator.length))
-  const isFoundByName = $derived(results?.view?.state === 'ended' && results.view.progress === undefined && results.view.keyCount === 1)
 
   $effect(() => {
     if (keys.needsScan && app.link === 'open' && app.topology !== undefined) untrack(() => keys.scanAgain())
-  })
-
-  $effect(() => {
-    if (isFoundByName) keys.opened = results?.view?.rows.at(-1)?.name ?? searched.pattern
   })
 
   function search(event: Event) {
