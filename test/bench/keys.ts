@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import type { SandboxInfo } from '../../src-main/contract/model.ts'
-import { launchChromium, openPage, screenshot } from '../support/browser.ts'
+import { launchChromium, openPage, screenshot, terminalText } from '../support/browser.ts'
 import { builtSlotscope, start } from '../support/program.ts'
 import { KIND_NAMES, serverProgram } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
@@ -72,7 +72,8 @@ async function measureOn(kind: Kind, minutes: number): Promise<Measured> {
     await writeMillionKeys(nodes[0]!)
     const page = await (await openPage(browser, { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).newPage()
     await page.goto(url.href)
-    await page.getByTestId('sandbox-ready').waitFor()
+    // The window's start is not measured here. It ends when the terminal has been loaded.
+    await until('the terminal has its prompt', async () => (await terminalText(page)).includes('>'))
     const threads = await InspectedThreads.attach(/ws:\/\/\S+/.exec(app.output())![0])
     return await browse(page, await VitalSigns.watch(page, threads), nodes, minutes).finally(() => threads.close())
   } finally {
