@@ -78,6 +78,7 @@ describe.skipIf(isMissing(CHROMIUM, 'Home, the settings, the tour and help in th
       await page.keyboard.press('ArrowRight')
       await untilStep(step)
       if (step === 'trace') await page.getByTestId('trace-item').filter({ hasText: 'tour:greeting' }).waitFor()
+      if (step === 'keys') await Promise.all([page.getByTestId('value-panel').getByText('Hello from another node').waitFor(), page.getByTestId('key-label').getByText('ranking').waitFor()])
       await picture(`tour-${step}`)
     }
     await page.keyboard.press('ArrowLeft')

@@ -3,13 +3,14 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { CHROMIUM } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
-import { lookAt, looksOr, savedBy } from './sizes-looks.ts'
+import { lookAt, savedBy } from './sizes-looks.ts'
+import { storyLooks } from './story-looks.ts'
 import { connectTo, startSandbox, Workbench } from './workbench.ts'
 
 const HOSTILE = '=<img src=x onerror=alert(1)>键'
 const WAIT = { timeout: 30_000 }
 
-describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(looksOr('last'))('pub/sub and MONITOR: $locale, $colorScheme, $width', (look) => {
+describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(storyLooks('zh dark 1024'))('pub/sub and MONITOR: $locale, $colorScheme, $width', (look) => {
   let workbench: Workbench
   let page: Page
   let client: Cluster

@@ -5,15 +5,6 @@ import { type Look, screenshot } from '../support/browser.ts'
 import { seriousFindings } from './accessible.ts'
 import type { Workbench } from './workbench.ts'
 
-const ALL: readonly Look[] = (['en-US', 'zh-CN'] as const).flatMap((locale) =>
-  (['light', 'dark'] as const).flatMap((colorScheme) => [{ width: 1440, height: 900 }, { width: 1024, height: 700 }].map((size) => ({ ...size, colorScheme, locale }))),
-)
-
-/** One combination of language, theme and size. SLOTSCOPE_STORIES=all takes all eight. */
-export function looksOr(usual: 'first' | 'last'): readonly Look[] {
-  return process.env.SLOTSCOPE_STORIES === 'all' ? ALL : [ALL.at(usual === 'first' ? 0 : -1)!]
-}
-
 /** Nothing is wider than its place, no markup has come alive, axe finds nothing, and a Chinese page has no English sentence. */
 export async function lookAt(workbench: Workbench, page: Page, look: Look, name: string): Promise<void> {
   await screenshot(page, `${name}-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)

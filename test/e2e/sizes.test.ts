@@ -2,13 +2,14 @@ import { Cluster } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { CHROMIUM } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
-import { lookAt, looksOr, savedBy } from './sizes-looks.ts'
+import { lookAt, savedBy } from './sizes-looks.ts'
+import { storyLooks } from './story-looks.ts'
 import { startSandbox, Workbench } from './workbench.ts'
 
 const HOSTILE_KEY = '=<img src=x onerror=alert(1)>键[*]:1'
 const WAIT = { timeout: 60_000 }
 
-describe.skipIf(isMissing(CHROMIUM, 'big and hot keys in the page')).each(looksOr('first'))('big and hot keys: $locale, $colorScheme, $width', (look) => {
+describe.skipIf(isMissing(CHROMIUM, 'big and hot keys in the page')).each(storyLooks('en light 1440'))('big and hot keys: $locale, $colorScheme, $width', (look) => {
   let workbench: Workbench
 
   beforeAll(async () => void (workbench = await Workbench.open()), 120_000)
