@@ -16,7 +16,7 @@ export interface MonitorEars {
   onGap(gap: Gap): void
 }
 
-export const MOST_LINE_BYTES = 4096
+const MOST_LINE_BYTES = 4096
 const RETRY_MS = 500
 
 /** MONITOR on one node. After a break it connects again, until it is stopped or the node refuses. */

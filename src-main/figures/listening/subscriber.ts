@@ -19,7 +19,7 @@ interface RawMessage {
 
 /** Each shard channel takes a connection. */
 export const MOST_SUBSCRIPTIONS = 32
-export const MOST_MESSAGE_BYTES = 16 * 1024
+const MOST_MESSAGE_BYTES = 16 * 1024
 export const MOST_CHANNEL_BYTES = 1024
 
 /** The subscriptions of one page to one cluster, and the messages they bring. */

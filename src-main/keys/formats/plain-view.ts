@@ -57,7 +57,7 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
 }
 
 /** The first place from `at` on that is not inside a character of UTF-8. */
-export function characterStart(bytes: Buffer, at: number): number {
+function characterStart(bytes: Buffer, at: number): number {
   let start = at
   while (start < at + 3 && ((bytes[start] ?? 0) & 0xc0) === 0x80) start++
   return start

@@ -4,12 +4,13 @@ import { pathToFileURL } from 'node:url'
 import type { Redis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { JobReport } from '../../../src-main/contract/bulk.ts'
+import { exactText } from '../../../src-main/explorer/exact-text.ts'
 import { clusterClient } from '../../support/cluster-client.ts'
 import { run } from '../../support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { BulkLab } from './bulk-lab.ts'
-import { contentsOf, writeLargeKeys, writeSmallKeys } from './hostile-keys.ts'
+import { contentsOf, SPREADSHEET_BAIT, writeLargeKeys, writeSmallKeys } from './hostile-keys.ts'
 
 const ALL = { pattern: '' }
 const KINDS = ['redis-server', 'valkey-9'] as const
@@ -148,7 +149,8 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
     await lab.import(redis.id, file)
     const { jobId } = await lab.import(redis.id, file)
     const report = await lab.page.value('bulk.report', { jobId, from: 0 })
-    const files = { keys: file, report: report.text, control: 'a,=1+1,Jan 5\n' }
+    const figures = await lab.page.value('figures.csv', { rows: SPREADSHEET_BAIT.map((name) => [{ exact: exactText(name.toString('latin1')) }, name.toString(), 12]), isFirst: true })
+    const files = { keys: file, report: report.text, figures, control: 'a,=1+1,Jan 5\n' }
     for (const [name, content] of Object.entries(files)) writeFileSync(join(lab.home, `${name}.csv`), content)
     // Separators, quote, UTF-8, first line, formats, language, quoted as text: no, special numbers: yes, …, formulas: yes.
     for (const [separators, language] of [['44', 1033], ['44/59/9', 1031], ['44', 2052]] as const) {
@@ -158,6 +160,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
       expect(rowsOf('control')[0]!.slice(0, 2).map((cell) => isText(cell))).toEqual([true, false])
       expect(rowsOf('keys').length).toBe(job.total.done + job.total.failed + 2)
       expect(rowsOf('keys').flatMap(([key, type, , value, , node]) => [key, type, value, node]).filter((cell) => !isText(cell))).toEqual([])
+      expect(rowsOf('figures').map((cells) => cells.map((cell) => isText(cell)))).toEqual(SPREADSHEET_BAIT.map(() => [true, true, false]))
       expect(rowsOf('report').flatMap(([, node, , key, , reason]) => [node, key, reason]).filter((cell) => !isText(cell))).toEqual([])
     }
   }, 600_000)
