@@ -38,6 +38,8 @@ interface Leg {
   readonly isAsked: boolean
 }
 
+/** Errors that pass by themselves, or with a failover. */
+export const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
 const MOST_HOPS = 5
 
 /**
@@ -52,7 +54,7 @@ export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], 
   })
   for (let hop = 0; hop < MOST_HOPS && legs.length > 0; hop++) {
     if (hop === 1) reach.lookAgain()
-    await Promise.all(byNode(legs).map(async (together) => {
+    await Promise.all([...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
       const answers = await sendTogether(reach, together, commands, speed)
       together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
     }))
@@ -63,16 +65,6 @@ export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], 
     })
   }
   return outcomes
-}
-
-function byNode(legs: readonly Leg[]): Leg[][] {
-  const groups = new Map<string, Leg[]>()
-  for (const leg of legs) {
-    const name = formatAddress(leg.to)
-    if (!groups.has(name)) groups.set(name, [])
-    groups.get(name)!.push(leg)
-  }
-  return [...groups.values()]
 }
 
 async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readonly KeyCommand[], speed: ScanSpeed | undefined): Promise<Routed[]> {

@@ -8,7 +8,7 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
-import { type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+import { PASSING, type Routed, sendRouted } from '../../explorer/reach/routed.ts'
 import type { Result } from './trouble.ts'
 
 export type Command = readonly Bytes[]
@@ -31,7 +31,6 @@ export interface Delivery {
   readonly isAsked: boolean
 }
 
-const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
 /** A failover takes less with the usual node timeout. Without replicas there is none to wait for. */
 const PATIENCE_MS = { withReplicas: 25_000, without: 3000 }
 const RETRY_MS = 300

@@ -6,7 +6,7 @@ import { bytesFromExact } from '../../explorer/exact-text.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
-import { sendRouted } from '../../explorer/reach/routed.ts'
+import { PASSING, sendRouted } from '../../explorer/reach/routed.ts'
 import type { KeyFilter } from './walk-data.ts'
 
 /** About a millisecond of a server's time. */
@@ -14,8 +14,6 @@ const KEYS_A_STEP = 1000
 /** GETKEYSINSLOT has no cursor, so a fuller slot is scanned for. */
 const MOST_KEYS_OF_SLOT = 5000
 const MOST_FAILURE_CHARS = 300
-/** These pass by themselves, or with a failover. */
-const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
 
 /** A node has answered with an error. */
 export class ScanRefusal extends Error {
