@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { until } from '../../support/until.ts'
 import { RawConnection } from '../server/raw-connection.ts'
 import { startOurs } from './our-node.ts'
-import { startRedisServer, type TestServer } from './redis-server.ts'
+import { hasRedisServer, startRedisServer, type TestServer } from './redis-server.ts'
 
 const servers: TestServer[] = []
 afterEach(async () => {
@@ -10,7 +10,7 @@ afterEach(async () => {
 })
 
 describe.each([['ours', startOurs], ['redis-server', startRedisServer]] as const)('clients of %s', (_, start) => {
-  it('that wait for replicas are sent away when their node becomes one itself', async () => {
+  it.skipIf(start === startRedisServer && !hasRedisServer)('that wait for replicas are sent away when their node becomes one itself', async () => {
     const server = await start()
     servers.push(server)
     const client = await RawConnection.open(server.port)
