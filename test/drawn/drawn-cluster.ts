@@ -1,6 +1,6 @@
 import { startNode, type TestNode } from '../support/redis-nodes.ts'
 import { freePorts } from '../support/free-ports.ts'
-import type { ServerKind } from '../support/server-kinds.ts'
+import { clusterDatabases, type ServerKind } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 import type { Draw } from './draw.ts'
 import type { Places } from './drawn-operation.ts'
@@ -13,8 +13,6 @@ const SAVING = ['--save', '3600 100000000', '--appendonly', 'no']
 const FULL_BYTES = 1
 const CALM_MS = 12_000
 const LOG_LINES = 80
-
-export const DATABASES: Readonly<Record<ServerKind, number>> = { 'slotscope': 1, 'redis-server': 1, 'redis-8': 1, 'valkey-8': 1, 'valkey-9': 4 }
 
 /** Three primaries, a spare node to grow by, replicas of those that give and get slots where drawn, and a standalone server to import from. */
 export class DrawnCluster {
@@ -145,7 +143,7 @@ async function isCalm(node: TestNode): Promise<boolean> {
 }
 
 function clusterArguments(kind: ServerKind): string[] {
-  const databases = kind === 'valkey-9' ? ['--cluster-databases', String(DATABASES[kind])] : []
+  const databases = clusterDatabases(kind) > 1 ? ['--cluster-databases', String(clusterDatabases(kind))] : []
   return ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(NODE_TIMEOUT_MS), '--repl-diskless-sync-delay', '0', ...SAVING, ...databases]
 }
 

@@ -2,10 +2,10 @@ import { asExpected, compareKeys, type Difference, keyId, readServers } from '..
 import type { KeyState } from '../support/people-data/key-state.ts'
 import { drawPeopleKeys, type PeopleKey } from '../support/people-data/people-keys.ts'
 import { ServerData } from '../support/people-data/server-data.ts'
-import type { ServerKind } from '../support/server-kinds.ts'
+import { clusterDatabases, expiresFields } from '../support/server-kinds.ts'
 import { breakSlots } from './break-slots.ts'
 import { chance, type Draw } from './draw.ts'
-import { DATABASES, DrawnCluster } from './drawn-cluster.ts'
+import { DrawnCluster } from './drawn-cluster.ts'
 import { type TribRun, TribRuns } from './trib-runs.ts'
 import { disagreements, findOpenSlots, type Verdict } from './verdict.ts'
 import { Writer } from './writer.ts'
@@ -22,7 +22,6 @@ export interface DrawnResult extends Verdict {
 
 /** Of each primary: operations take the lowest slots first. */
 const FIRST_SLOTS = 40
-const FIELDS_EXPIRE: Readonly<Record<ServerKind, boolean>> = { 'slotscope': true, 'redis-server': false, 'redis-8': true, 'valkey-8': false, 'valkey-9': true }
 
 /** Carries out what a seed draws, on servers of its own, and looks at what is left. */
 export async function runDrawn(draw: Draw): Promise<DrawnResult> {
@@ -121,7 +120,7 @@ class DataLab {
   }
 
   private serverAt(port: number): ServerData {
-    return new ServerData(port, DATABASES[this.draw.kind])
+    return new ServerData(port, clusterDatabases(this.draw.kind))
   }
 
   /** What servers hold once something was written to them. */
@@ -147,7 +146,7 @@ class DataLab {
 
   private drawKeys(question: number): PeopleKey[] {
     const { kind, seed, keyCount } = this.draw
-    return drawPeopleKeys(chance(seed, question), { slots: this.slots(), databases: DATABASES[kind], hasFieldExpiry: FIELDS_EXPIRE[kind], nowMs: Date.now(), keyCount })
+    return drawPeopleKeys(chance(seed, question), { slots: this.slots(), databases: clusterDatabases(kind), hasFieldExpiry: expiresFields(kind), nowMs: Date.now(), keyCount })
   }
 
   /** Where the keys are: those first that move first. */

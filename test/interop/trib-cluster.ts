@@ -3,13 +3,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Cluster } from 'ioredis'
 import { clusterClient } from '../support/cluster-client.ts'
+import { freePorts } from '../support/free-ports.ts'
 import { type Finished, run, slotscope } from '../support/program.ts'
-import { type ServerKind, startNodes, stopNodes, type TestNode, untilClusterOk } from '../support/redis-nodes.ts'
+import { type ServerKind, startNode, stopNodes, type TestNode, untilClusterOk } from '../support/redis-nodes.ts'
 import { cliProgram } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 
 export const CLUSTER_ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '3000', '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0']
-const DEBUG_ARGUMENTS = ['--enable-debug-command', 'yes']
+
+/** Before 7.0 DEBUG is always allowed, and the setting is unknown. */
+function debugArguments(kind: ServerKind): string[] {
+  return kind === 'slotscope' || kind === 'redis-6.2' ? [] : ['--enable-debug-command', 'yes']
+}
 
 /** A cluster a test does things to with `slotscope trib`, with journals of its own. */
 export class TribCluster {
@@ -23,11 +28,12 @@ export class TribCluster {
     this.journalFolder = journalFolder
   }
 
-  /** Starts `spare` nodes more than the cluster is made of. */
-  static async start(kind: ServerKind, opts: { primaries: number; replicas?: number; spare?: number; extra?: readonly string[] }): Promise<TribCluster> {
+  /** Starts `spare` nodes more than the cluster is made of. @param kinds of the nodes in order; the last one is that of all further nodes */
+  static async start(kinds: ServerKind | readonly ServerKind[], opts: { primaries: number; replicas?: number; spare?: number; extra?: readonly string[] }): Promise<TribCluster> {
     const members = opts.primaries * (1 + (opts.replicas ?? 0))
-    const nodes = await startNodes(kind, members + (opts.spare ?? 0), [...CLUSTER_ARGUMENTS, ...(kind === 'slotscope' ? [] : DEBUG_ARGUMENTS), ...(opts.extra ?? [])])
-    nodes.sort((a, b) => a.port - b.port)
+    const ports = (await freePorts(members + (opts.spare ?? 0))).sort((a, b) => a - b)
+    const kindAt = (index: number): ServerKind => (typeof kinds === 'string' ? kinds : (kinds[index] ?? kinds.at(-1)!))
+    const nodes = await Promise.all(ports.map((port, i) => startNode(kindAt(i), port, [...CLUSTER_ARGUMENTS, ...debugArguments(kindAt(i)), ...(opts.extra ?? [])])))
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
     const cluster = new TribCluster(nodes, ids, mkdtempSync(join(tmpdir(), 'slotscope-trib-')))
     const addresses = nodes.slice(0, members).map(({ port }) => `127.0.0.1:${port}`)

@@ -5,10 +5,10 @@ import type { KeyState } from '../support/people-data/key-state.ts'
 import { drawPeopleKeys, type PeopleKey } from '../support/people-data/people-keys.ts'
 import { ServerData } from '../support/people-data/server-data.ts'
 import type { TestNode } from '../support/redis-nodes.ts'
-import type { ServerKind } from '../support/server-kinds.ts'
+import { clusterDatabases, expiresFields } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 import type { Complaint } from './complaint.ts'
-import { DATABASES, isUp, type KindCluster } from './kind-cluster.ts'
+import { isUp, type KindCluster } from './kind-cluster.ts'
 
 /** The slots with most of the keys are among the first of each primary, for those go first, and apart, so that keys are on their way all the time. */
 const SLOTS = 30
@@ -16,7 +16,6 @@ const SLOTS_APART = 20
 /** Three tenths of them are in one slot. */
 const KEYS = 7000
 const TOLD_DIFFERENCES = 5
-const FIELDS_EXPIRE: Readonly<Record<ServerKind, boolean>> = { slotscope: true, 'redis-server': false, 'redis-8': true, 'valkey-8': false, 'valkey-9': true }
 
 /** The keys that have to be in a cluster, whatever is done to it. */
 export class KeptKeys {
@@ -32,10 +31,10 @@ export class KeptKeys {
   async refill(): Promise<void> {
     const primaries = await this.cluster.primaries()
     for (const { node } of primaries) await node.call('flushall')
-    const keys = this.draw(primaries.flatMap(({ slotRanges }) => someSlots(slotRanges)), DATABASES[this.cluster.kind])
+    const keys = this.draw(primaries.flatMap(({ slotRanges }) => someSlots(slotRanges)), clusterDatabases(this.cluster.kind))
     for (const { node, slotRanges } of primaries) {
       const own = keys.filter(({ slot }) => slotRanges.some(([first, last]) => slot >= first && slot <= last))
-      await withData([node], DATABASES[this.cluster.kind], ([data]) => data!.write(own))
+      await withData([node], clusterDatabases(this.cluster.kind), ([data]) => data!.write(own))
     }
     this.expected = asExpected(await this.look())
     await until('replicas hold what was written', async () => {
@@ -69,11 +68,11 @@ export class KeptKeys {
     // A server that is down never answers.
     const members = this.cluster.servers.filter((node) => this.cluster.members.has(node) && isUp(node))
     const isReplica = await Promise.all(members.map(async (node) => (await this.cluster.primaryIdOf(node)) !== undefined))
-    return withData(members.filter((_, i) => !isReplica[i]), DATABASES[this.cluster.kind], readServers)
+    return withData(members.filter((_, i) => !isReplica[i]), clusterDatabases(this.cluster.kind), readServers)
   }
 
   private draw(slots: readonly number[], databases: number): PeopleKey[] {
-    return drawPeopleKeys(new Seeded(this.seed++), { slots, databases, hasFieldExpiry: FIELDS_EXPIRE[this.cluster.kind], nowMs: Date.now(), keyCount: KEYS })
+    return drawPeopleKeys(new Seeded(this.seed++), { slots, databases, hasFieldExpiry: expiresFields(this.cluster.kind), nowMs: Date.now(), keyCount: KEYS })
   }
 }
 

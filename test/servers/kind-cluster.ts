@@ -7,7 +7,7 @@ import { clusterClient } from '../support/cluster-client.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { type Finished, type Running, slotscope, startSlotscope } from '../support/program.ts'
 import { startNode, stopNodes, type TestNode } from '../support/redis-nodes.ts'
-import type { ServerKind } from '../support/server-kinds.ts'
+import { clusterDatabases, type ServerKind } from '../support/server-kinds.ts'
 import { Complained } from './complaint.ts'
 
 /** The servers' own default: a busy machine must make no node look dead, or replicas take over, and lose writes by their nature. */
@@ -16,9 +16,6 @@ const LONGEST_COMMAND_MS = 120_000
 const PRIMARIES = 3
 /** Of a failed command's output, its last lines. */
 const TOLD_LINES = 12
-
-/** How many databases a cluster node of a kind can have here. */
-export const DATABASES: Readonly<Record<ServerKind, number>> = { slotscope: 1, 'redis-server': 1, 'redis-8': 1, 'valkey-8': 1, 'valkey-9': 4 }
 
 export interface Primary {
   readonly node: TestNode
@@ -154,7 +151,7 @@ export class KindCluster {
   /** The first replica that does not hold as many keys as its primary. */
   async replicaDifference(): Promise<string | undefined> {
     for (const { node, replicas } of await this.primaries()) {
-      const [own, ...others] = await Promise.all([node, ...replicas].map((one) => keyCounts(one, DATABASES[this.kind])))
+      const [own, ...others] = await Promise.all([node, ...replicas].map((one) => keyCounts(one, clusterDatabases(this.kind))))
       const late = others.findIndex((counts) => counts !== own)
       if (late !== -1) return `The replica on port ${replicas[late]!.port} holds ${others[late]!} keys, its primary on port ${node.port} ${own!}.`
     }
@@ -185,7 +182,7 @@ export class KindCluster {
   }
 
   private nodeArguments(): string[] {
-    const databases = DATABASES[this.kind] > 1 ? ['--cluster-databases', String(DATABASES[this.kind])] : []
+    const databases = clusterDatabases(this.kind) > 1 ? ['--cluster-databases', String(clusterDatabases(this.kind))] : []
     return ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(NODE_TIMEOUT_MS), '--save', '', '--appendonly', 'no', ...databases]
   }
 }

@@ -36,8 +36,10 @@ export function run(program: string, args: readonly string[], opts: { input?: st
   })
 }
 
-/** The program as it was built last, which must be from the source as it is. */
+/** The program as it was built last, which must be from the source as it is. SLOTSCOPE_PROGRAM names another one, such as a release to compare with. */
 export function builtSlotscope(): string {
+  const other = process.env['SLOTSCOPE_PROGRAM']
+  if (other !== undefined) return other
   hasFreshBuild ||= !isBuildStale()
   if (!hasFreshBuild) throw new Error('The build is older than the source: npm run build')
   return BIN
