@@ -204,6 +204,7 @@ export class SlotMover {
       this.context.meter.slotMoved()
       this.context.onEvent({ kind: 'slot-moved', slot, source: this.source.name, target: this.target.name, keyCount: counts[i]! })
     })
+    await this.context.verification?.afterBatch({ ...this.move, slots })
   }
 
   /**

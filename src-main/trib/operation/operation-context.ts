@@ -3,6 +3,7 @@ import type { MoveSettings } from '../mover/move-settings.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
+import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
 import type { TribAccess } from '../trib-node.ts'
 import type { CopiedSlots, CopiesMark } from './journal-record.ts'
@@ -10,6 +11,14 @@ import type { NodePool } from './node-pool.ts'
 
 /** Restarts a node on its data, and resolves once it is started. @returns false if it is not the caller's to restart */
 export type RestartNode = (node: PlannedNode) => Promise<boolean>
+
+/** What a mover asks of the verification, which looks at the servers by itself. */
+export interface MoveVerification {
+  /** A few of these slots, with keys of every type. They go first, and alone, where the server deletes at the source by itself. */
+  firstBatch(move: SlotMove): Promise<readonly number[]>
+  /** Call it when slots have been handed over. @throws TribRefusal if keys of them are missing */
+  afterBatch(move: SlotMove): Promise<void>
+}
 
 /** What every step of an operation may use. */
 export interface OperationContext {
@@ -31,6 +40,8 @@ export interface OperationContext {
   readonly restartNode?: RestartNode | undefined
   /** Where values are saved that are deleted at a node and that no other node has. Undefined for operations without a journal. */
   readonly asideFolder?: string | undefined
+  /** Undefined for operations without a journal. */
+  readonly verification?: MoveVerification | undefined
 }
 
 export interface StepContext extends OperationContext {

@@ -61,7 +61,9 @@ export class AtomicMover {
     const slots = this.move.slots.filter((slot) => !there.has(slot)).sort((a, b) => a - b)
     const counts = await countKeys(source, slots)
     this.context.meter.expect(slots.length, counts.reduce((sum, count) => sum + count, 0))
-    for (const job of jobsOf(slots, counts)) {
+    const first = new Set(await this.context.verification?.firstBatch({ ...this.move, slots }))
+    const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst))]
+    for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw cancelled()
       this.context.touch(job.slots)
       const begun = await this.begin(job)
@@ -99,6 +101,7 @@ export class AtomicMover {
 
   private async account({ slots, counts }: Job): Promise<void> {
     await this.untilSourceKnows(slots)
+    await this.context.verification?.afterBatch({ ...this.move, slots })
     const { meter, onEvent } = this.context
     meter.keysMoved(counts.reduce((sum, count) => sum + count, 0), slots.length)
     slots.forEach((slot, i) => onEvent({ kind: 'slot-moved', slot, source: this.ends.source.name, target: this.ends.target.name, keyCount: counts[i]! }))
