@@ -25,6 +25,7 @@ export function processConsole(io: CliIo): TribConsole & { close(): void } {
       openQuestion = ''
       return answer
     },
+    hasTerminal: () => io.stdin.isTTY === true,
     onStop: stopOnSignal,
     env: io.env,
     close: () => questions.close()

@@ -150,6 +150,8 @@ export interface PlannedChange {
   readonly steps: readonly Step[]
   /** The question to ask before the change is carried out; undefined to go ahead without asking. */
   readonly question?: string | undefined
+  /** What a dry run says would be done, in place of the names of the steps. */
+  readonly dryRunWords?: string | undefined
   /** Nodes that are not members yet. */
   readonly newcomers?: readonly PlannedNode[] | undefined
 }
@@ -163,7 +165,7 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
   request.savePlan?.(plan)
   if (plan.steps.length === 0) return 'nothing-to-do'
   if (request.isDryRun === true) {
-    announceDryRun(plan, request.onEvent)
+    announceDryRun(plan, request.onEvent, change.dryRunWords)
     return 'planned'
   }
   if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
@@ -171,8 +173,8 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
   return 'done'
 }
 
-function announceDryRun(plan: OperationPlan, onEvent: TribListener): void {
-  onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${plan.steps.length} step(s) would be done: ${stepWords(plan.steps)}` })
+function announceDryRun(plan: OperationPlan, onEvent: TribListener, words = `${plan.steps.length} step(s) would be done: ${stepWords(plan.steps)}`): void {
+  onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${words}` })
 }
 
 function stepWords(steps: readonly Step[]): string {

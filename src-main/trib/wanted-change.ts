@@ -18,7 +18,7 @@ import { rebalance } from './subcommands/rebalance.ts'
 import { replicateNode } from './subcommands/replicate.ts'
 import { reshard } from './subcommands/reshard.ts'
 import { restartNodes } from './subcommands/restart.ts'
-import { restoreAsOperation } from './subcommands/restore.ts'
+import { restore } from './subcommands/restore.ts'
 import { shrink } from './subcommands/shrink.ts'
 
 /** What the user wants changed in a cluster, as plain data. Nodes are named by id, the beginning of an id, or host:port. */
@@ -94,7 +94,7 @@ export async function makeChange(wanted: WantedChange, request: ChangeRequest): 
       refuseUnfitFolder(wanted.folder)
       return backup({ ...request, folder: wanted.folder })
     case 'restore':
-      return restoreAsOperation({ ...request, ...wanted })
+      return restore({ ...request, ...wanted })
   }
 }
 

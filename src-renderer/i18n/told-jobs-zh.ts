@@ -30,6 +30,8 @@ const BACKUP: readonly Rule[] = [
   [/^restore the keys in (.+)$/s, (folder) => `恢复 ${folder} 中的键`],
   [/^Backup created into: (.+)$/s, (folder) => `已备份到 ${folder}`],
   [/^(\d+) keys? restored, (\d+) already there.*$/, (count, kept) => `已恢复 ${count} 个键，${kept} 个已存在并保持不变。`],
+  [/^The cluster has (\d+) keys? of this backup already\..*$/, (count) => `集群中已有此备份中的 ${count} 个键。它们的值会先被保存，然后被覆盖。`],
+  [/^The values that are overwritten are saved in (.+)$/s, (folder) => `被覆盖的值保存在 ${folder}`],
   [/^Left out: (\d+) keys? that expired since the backup.*$/, (count) => `有 ${count} 个键在备份之后已过期，不会恢复。`],
   [/^The cluster needs repair: the backup holds.*$/, '集群需要修复：备份只包含可连接的主节点上的键。'],
   [/^There is a backup in (.+) already\..*$/s, (folder) => `${folder} 中已有备份，请选择其他文件夹。`],

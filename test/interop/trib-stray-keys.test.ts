@@ -91,7 +91,7 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
       expect(await cluster.keyTotal()).toBe(1)
       const aside = /The other value is kept in (\S+)/.exec(fixed.stdout)![1]!
       expect((await trib(['check', '--search-multiple-owners'])).code).toBe(0)
-      const restored = await slotscope(['trib', 'restore', '--replace', cluster.address(0), aside])
+      const restored = await cluster.trib('restore', '--replace', cluster.address(0), aside)
       expect(restored.code, restored.stderr).toBe(0)
       expect(await cluster.nodes[owner]!.text('get', KEY)).toContain(loses)
     }, 60_000)

@@ -21,16 +21,19 @@ export const restoreCommand: Subcommand = {
   name: 'restore',
   operands: 'host:port backup_directory',
   summary: 'Restores the keys of a backup, or of a folder of RDB files such as redis-cli makes, into a cluster, whatever its layout is now. Keys expire when they would have; those that have expired since the backup are left out.',
-  options: [option.REPLACE, option.RENEW_TTL, option.PARTIAL, option.YES, option.DRY_RUN],
+  options: [option.REPLACE, option.RENEW_TTL, option.PARTIAL, option.YES, option.DRY_RUN, option.JOURNAL_DIR],
   seed: 'first',
   async run(session) {
+    const { seed, folder } = seedAndFolder(session)
+    const request = session.changeRequest(seed)
     await restore({
-      ...seedAndFolder(session),
+      ...request,
+      // A script cannot answer, and its --replace is explicit. Nothing is lost by it, since the former values are saved.
+      confirm: session.hasTerminal ? request.confirm : undefined,
+      folder,
       replace: session.has('replace'),
       isPartial: session.has('partial'),
       renewsTtl: session.has('renew-ttl'),
-      isDryRun: session.has('dry-run'),
-      onEvent: session.onEvent,
     })
     return 0
   },

@@ -11,6 +11,8 @@ export interface TribConsole {
   ask(question: string): Promise<string | undefined>
   /** The same without showing what is typed. Only a shell has it. */
   readonly askSecret?: ((question: string) => Promise<string>) | undefined
+  /** False if input comes from a pipe or a file. Without it, a person is there. */
+  readonly hasTerminal?: (() => boolean) | undefined
   /** Every subcommand runs as with --yes. */
   readonly saysYes?: boolean | undefined
   /** Calls `stop` when the user wants to stop. The function it returns removes the listener. */

@@ -44,6 +44,11 @@ export class TribSession {
     return !this.has('yes') && !this.has('json')
   }
 
+  /** Whether answers come from a person, and not from a pipe or a file. */
+  get hasTerminal(): boolean {
+    return this.console.hasTerminal?.() ?? true
+  }
+
   get signal(): AbortSignal {
     return this.abort.signal
   }

@@ -1,79 +1,55 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { KeyFile } from '../backup/backup-folder.ts'
+import { resolve } from 'node:path'
 import { filesToRestore } from '../backup/files-to-restore.ts'
-import { KeyRestorer } from '../backup/key-restorer.ts'
+import { expiredWords } from '../backup/key-files.ts'
+import { KeyOwners } from '../backup/key-owners.ts'
+import { RestoreSurvey } from '../backup/restore-survey.ts'
 import { checkSnapshot } from '../backup/snapshot-backup.ts'
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
-import { loadCluster, type ClusterView } from '../cluster-view.ts'
-import type { TribListener } from '../event.ts'
+import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
-import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { counted } from '../transcript/counted.ts'
 import { reportCheck } from './check.ts'
 
-export interface RestoreRequest extends TribAccess {
-  readonly seed: NodeAddress
+export interface RestoreRequest extends ChangeRequest {
   readonly folder: string
-  /** Overwrite keys that are there already. */
+  /** Overwrite keys that are there already. Their values are saved first. */
   readonly replace?: boolean | undefined
   /** Also take what an unfinished backup has. */
   readonly isPartial?: boolean | undefined
   /** Give keys the same time to live again that they had left when they were backed up. */
   readonly renewsTtl?: boolean | undefined
-  /** Say what would be restored, and write nothing. */
-  readonly isDryRun?: boolean | undefined
-  readonly onEvent: TribListener
 }
 
 /**
  * Restores the keys of a backup, each at the node that serves its slot now, and in the database that it was in. Keys that are there already
- * stay, unless `replace` is set. Keys that have expired since the backup are left out, unless `renewsTtl` is set.
+ * stay, unless `replace` is set. Keys that have expired since the backup are left out, unless `renewsTtl` is set. All files are read first,
+ * so that a damaged backup is refused before anything is written.
  * @throws TribRefusal
  */
-export async function restore(request: RestoreRequest): Promise<{ readonly keyCount: number; readonly keptCount: number }> {
-  const files = filesToRestore(request, request.onEvent)
-  const view = await loadCluster(request.seed, request)
-  try {
-    const { keyCount, keptCount } = await restoreInto(view, files, request)
-    return { keyCount, keptCount }
-  } catch (error) {
-    throw asRefusal(error)
-  } finally {
-    view.close()
-  }
-}
-
-/**
- * The same as an operation with a journal, which can be slowed down, paused and resumed. All files are read first, so that a damaged
- * backup is refused before anything is written.
- * @throws TribRefusal
- */
-export async function restoreAsOperation(request: RestoreRequest & ChangeRequest): Promise<ChangeOutcome> {
-  const { folder, replace = false, renewsTtl = false, isPartial = false } = request
-  const files = filesToRestore(request, request.onEvent)
+export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
+  const { replace = false, renewsTtl = false, isPartial = false, onEvent } = request
+  const files = filesToRestore(request, onEvent)
   return withLoadedCluster(request, async (view) => {
-    const { keyCount, endedCount } = await restoreInto(view, files, { ...request, isDryRun: true })
-    return carryOut(view, { kind: 'restore', steps: [{ do: 'restore-keys', folder, replace, renewsTtl, isPartial, keyCount: keyCount + endedCount }] }, request)
+    const { findings } = reportCheck(view, request)
+    if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
+    for (const { name, database } of files) if (database === 'snapshot') await checkSnapshot(request.folder, name, onEvent)
+    const survey = await RestoreSurvey.of(files, new KeyOwners(view.loaded), request)
+    announce(survey, request)
+    // The operation may be resumed from another working folder.
+    const step: RestoreKeysStep = { do: 'restore-keys', folder: resolve(request.folder), replace, renewsTtl, isPartial, keyCount: survey.keyCount + survey.endedCount }
+    const question = replace && survey.presentCount > 0 ? `Overwrite ${counted(survey.presentCount, 'key')}? (type 'yes' to accept): ` : undefined
+    return carryOut(view, { kind: 'restore', steps: [step], question, dryRunWords: dryRunWords(survey, replace) }, request)
   })
 }
 
-async function restoreInto(view: ClusterView, files: readonly KeyFile[], request: RestoreRequest): Promise<KeyRestorer> {
-  const { findings } = reportCheck(view, request)
-  if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
-  const databases: number[] = []
-  for (const { name, database } of files) databases.push(...(database === 'snapshot' ? await checkSnapshot(request.folder, name, request.onEvent) : [database]))
-  await refuseMissingDatabases(view, new Set(databases))
-  const restorer = new KeyRestorer(view.loaded, request)
-  await restorer.restoreFiles(request.folder, files)
-  return restorer
+function announce({ keyCount, presentCount, endedCount }: RestoreSurvey, { replace, isDryRun, onEvent }: RestoreRequest): void {
+  if (replace === true && presentCount > 0) onEvent({ kind: 'warning', text: `The cluster has ${counted(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.` })
+  if (isDryRun !== true) return
+  if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount) })
+  onEvent({ kind: 'key-count', keyCount })
 }
 
-/** Checked before anything is written, because a key in the wrong database is worse than none. */
-async function refuseMissingDatabases(view: ClusterView, databases: ReadonlySet<number>): Promise<void> {
-  for (const { node, myself } of view.loaded) {
-    if (myself.role === 'replica') continue
-    for (const database of databases) {
-      if (await node.hasDatabase(database)) continue
-      throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup holds keys of database ${database}, which node ${node.name} does not have, or not for this user. Nothing was restored.`, '      Valkey 9 has as many databases in a cluster as cluster-databases says.'])
-    }
-  }
+function dryRunWords({ keyCount, presentCount }: RestoreSurvey, replace: boolean): string {
+  const others = presentCount === 0 ? '' : `, and ${presentCount} would be ${replace ? 'overwritten' : 'left alone'}`
+  return `${counted(keyCount - presentCount, 'key')} would be restored where there are none${others}.`
 }

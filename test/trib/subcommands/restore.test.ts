@@ -54,15 +54,28 @@ describe('trib restore', () => {
     expect((await restore(' --replace')).lines.at(-1)).toBe('[OK] 2 keys restored, 0 already there and left alone.')
   })
 
+  it('asks before it overwrites, and only then', async () => {
+    keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
+    expect(await restore(' --replace')).toMatchObject({ exitCode: 0, questions: [] })
+    cluster.node('a').asked.length = 0
+    cluster.node('a').replies[`EXISTS ${A}`] = 1
+    expect(await restore(' --replace')).toMatchObject({ exitCode: 1, questions: ["Overwrite 1 key? (type 'yes' to accept): "], problems: ['*** Aborting...'] })
+    expect(restoredAt('a')).toEqual([])
+    expect(await restore(' --replace --yes')).toMatchObject({ exitCode: 0, questions: [] })
+  })
+
   it('says what a node refuses', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
     cluster.node('a').replies[`RESTORE ${B}`] = new Error('OOM no')
-    expect(await restore()).toMatchObject({ exitCode: 1, problems: ['[ERR] Node 127.0.0.1:7001 replied to RESTORE: OOM no', '      1 key had been restored by then. Remove the cause and restore again: what is there is left alone.'] })
+    expect(await restore()).toMatchObject({ exitCode: 1, problems: ['[ERR] Node 127.0.0.1:7001 replied to RESTORE: OOM no', '      1 key had been restored by then. Remove the cause first.', expect.stringContaining('trib resume'), expect.stringContaining('trib rollback')] })
   })
 
   it('counts only in a dry run', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(B, { ttlMs: 1, endsAtMs: NOW }))
     expect((await restore(' --dry-run')).lines.at(-1)).toBe('Dry run: nothing was changed. 1 key would be restored where there are none.')
+    cluster.node('a').replies[`EXISTS ${A}`] = 1
+    expect((await restore(' --dry-run')).lines.at(-1)).toBe('Dry run: nothing was changed. 0 keys would be restored where there are none, and 1 would be left alone.')
+    expect((await restore(' --dry-run --replace')).lines.at(-1)).toBe('Dry run: nothing was changed. 0 keys would be restored where there are none, and 1 would be overwritten.')
     expect(restoredAt('a')).toEqual([])
   })
 

@@ -1,0 +1,52 @@
+import { whatIsThere } from '../safe-deletion.ts'
+import { TribRefusal } from '../refusal.ts'
+import type { TribNode } from '../trib-node.ts'
+import type { KeyFile } from './backup-folder.ts'
+import { batchesOf, livingKeys } from './key-files.ts'
+import type { KeyOwners } from './key-owners.ts'
+import type { StoredKey } from './stored-key.ts'
+
+interface SurveyChoices {
+  readonly folder: string
+  readonly renewsTtl?: boolean | undefined
+}
+
+/** What a restore would find. It reads the files to their ends and asks the cluster, and writes nothing. */
+export class RestoreSurvey {
+  /** Keys that have not expired. */
+  keyCount = 0
+  /** Those of them that the cluster has already. */
+  presentCount = 0
+  /** Keys that have expired since the backup. */
+  endedCount = 0
+
+  /** @throws TribRefusal if a file is damaged or a node lacks a database; ConnectFailure */
+  static async of(files: readonly KeyFile[], owners: KeyOwners, choices: SurveyChoices): Promise<RestoreSurvey> {
+    const survey = new RestoreSurvey()
+    const databases = new Set<number>()
+    for (const file of files) {
+      for await (const { database, keys } of batchesOf(choices.folder, file)) {
+        if (!databases.has(database)) await refuseMissingDatabase(owners, database)
+        databases.add(database)
+        const living = livingKeys(keys, choices)
+        survey.endedCount += keys.length - living.length
+        await Promise.all([...owners.group(living)].map(([owner, own]) => survey.look(owner, database, own)))
+      }
+    }
+    return survey
+  }
+
+  private async look(owner: TribNode, database: number, keys: readonly StoredKey[]): Promise<void> {
+    const present = await whatIsThere(await owner.inDatabase(database), keys.map(({ key }) => key))
+    this.keyCount += keys.length
+    this.presentCount += present.length
+  }
+}
+
+/** A key in the wrong database is worse than none. */
+async function refuseMissingDatabase(owners: KeyOwners, database: number): Promise<void> {
+  for (const node of owners.nodes) {
+    if (await node.hasDatabase(database)) continue
+    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup holds keys of database ${database}, which node ${node.name} does not have, or not for this user. Nothing was restored.`, '      Valkey 9 has as many databases in a cluster as cluster-databases says.'])
+  }
+}
