@@ -69,6 +69,7 @@ const OF_TRIB: Readonly<Record<TribRefusalCode, ErrorCode>> = {
   LOCKED: 'REFUSED',
   BAD_PLAN: 'BAD_REQUEST',
   NO_JOURNAL: 'NOT_FOUND',
+  NOT_SYNCED: 'REFUSED',
   NOT_REPAIRED: 'REFUSED',
 }
 

@@ -74,7 +74,13 @@ async function loadSeed(seed: NodeAddress, access: TribAccess): Promise<LoadedNo
 }
 
 async function loadOther(line: ClusterNodeLine, seed: NodeAddress, access: TribAccess): Promise<LoadedNode | MissingNode> {
-  if (NOT_ASKED.some((flag) => line.flags.has(flag)) || line.address.port === 0) return { line, failure: undefined }
+  if (NOT_ASKED.some((flag) => line.flags.has(flag))) return { line, failure: undefined }
+  return loadDespiteGossip(line, seed, access)
+}
+
+/** Asks the node of a line of CLUSTER NODES, whatever its flags. The caller closes the connection. */
+export async function loadDespiteGossip(line: ClusterNodeLine, seed: NodeAddress, access: TribAccess): Promise<LoadedNode | MissingNode> {
+  if (line.address.port === 0) return { line, failure: undefined }
   let node: TribNode | undefined
   try {
     // Our password doesn't go to a foreign address that only the cluster names. But if the user named a foreign seed, the other nodes may

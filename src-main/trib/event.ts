@@ -3,7 +3,7 @@ import type { SlotRange } from './plan/allocate-slots.ts'
 import type { Step } from './plan/step.ts'
 
 /** Everything that `check` can find wrong with a cluster. */
-export type FindingCode = 'CONFIG_DISAGREES' | 'OPEN_SLOT' | 'UNCOVERED_SLOTS' | 'MULTIPLE_OWNERS' | 'NODE_UNREACHABLE' | 'NODE_FAILED' | 'NODE_JOINING'
+export type FindingCode = 'CONFIG_DISAGREES' | 'OPEN_SLOT' | 'UNCOVERED_SLOTS' | 'MULTIPLE_OWNERS' | 'NODE_UNREACHABLE' | 'NODE_FAILED' | 'NODE_JOINING' | 'REPLICA_LINK_DOWN'
 
 export interface Finding {
   readonly code: FindingCode

@@ -22,6 +22,8 @@ export type TribRefusalCode =
   /** `check` finds something that must be repaired first. */
   | 'NEEDS_FIX'
   | 'NODE_HAS_SLOTS'
+  /** A replica does not have its primary's data. */
+  | 'NOT_SYNCED'
   /** A key is at both nodes with different values. */
   | 'BUSY_KEYS'
   /** Moving one key would block its node for too long. */

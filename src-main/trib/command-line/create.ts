@@ -17,7 +17,7 @@ export const createCommand: Subcommand = {
     const nodes = operands.map(nodeOperand)
     await createCluster({ ...session.changeRequest(nodes[0]!), nodes, replicas: Number(replicas), waitForOk: session.has('wait') })
     if (session.has('dry-run')) return 0
-    const { findings } = await checkCluster({ seed: nodes[0]!, ...session.access, onEvent: session.onEvent })
+    const { findings } = await checkCluster({ seed: nodes[0]!, ...session.access, onEvent: session.onEvent, isNew: true })
     return findings.length === 0 ? 0 : 1
   },
 }

@@ -1,5 +1,4 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -11,6 +10,23 @@ export function isWithoutReplicas(error: string | undefined): boolean {
   return error?.startsWith('NOREPLICAS') === true
 }
 
+/** One of the replicas that a primary names in INFO. */
+export interface ListedReplica {
+  readonly host: string
+  readonly port: number
+  readonly isOnline: boolean
+  readonly lagS: number
+}
+
+/** @param info the fields of INFO replication */
+export function listedReplicas(info: ReadonlyMap<string, string>): ListedReplica[] {
+  return [...info].flatMap(([field, value]) => {
+    if (!/^slave\d+$/.test(field)) return []
+    const facts = new Map(value.split(',').map((fact) => fact.split('=') as [string, string]))
+    return [{ host: facts.get('ip') ?? '', port: Number(facts.get('port')), isOnline: facts.get('state') === 'online', lagS: Number(facts.get('lag')) }]
+  })
+}
+
 interface SilentReplica {
   readonly name: string
   readonly silentS: number
@@ -18,13 +34,8 @@ interface SilentReplica {
 
 /** Replicas that count as online but have not answered for some seconds: a hung process, or a host that is gone. */
 async function silentReplicas(node: TribNode): Promise<SilentReplica[]> {
-  const fields = parseInfoFields(replyBytes(await node.send(['INFO', 'replication'])) ?? '')
-  return [...fields].flatMap(([field, value]) => {
-    if (!/^slave\d+$/.test(field)) return []
-    const facts = new Map(value.split(',').map((fact) => fact.split('=') as [string, string]))
-    const silentS = Number(facts.get('lag'))
-    return facts.get('state') === 'online' && silentS >= SILENT_S ? [{ name: `${facts.get('ip')}:${facts.get('port')}`, silentS }] : []
-  })
+  const listed = listedReplicas(await infoOf(node, 'replication'))
+  return listed.filter(({ isOnline, lagS }) => isOnline && lagS >= SILENT_S).map(({ host, port, lagS }) => ({ name: `${host}:${port}`, silentS: lagS }))
 }
 
 /**

@@ -139,6 +139,8 @@ export interface ReplicateStep {
   readonly previousId: string | null
   /** It belongs to a new cluster, which is undone as a whole. So this step has nothing to undo. */
   readonly isFresh?: boolean | undefined
+  /** The operation is not done until the replica has its primary's data. */
+  readonly waitsForSync?: boolean | undefined
 }
 
 /** All members forget a node. */

@@ -1,28 +1,97 @@
 import { asciiUpper } from '../../engine/ascii.ts'
-import type { StepSpec } from '../operation/operation-context.ts'
+import { loadDespiteGossip } from '../cluster-view.ts'
+import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
+import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
+import { TribRefusal } from '../refusal.ts'
+import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
+import type { TribAccess, TribNode } from '../trib-node.ts'
 
 const FAILOVER_TIMEOUT_MS = 30_000
+/** A replica gives a manual failover up after 5 s, and tells only its log. */
+const AGAIN_MS = 6000
+
+type Mode = FailoverStep['mode']
 
 /** Sends CLUSTER FAILOVER to a replica, and waits until it says that it is a primary. */
 export const failover: StepSpec<FailoverStep> = {
-  async perform({ nodeId, mode }, context) {
-    const node = await context.nodes.get(nodeId)
-    if ((await node.view()).myself.role === 'primary') return
-    // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
-    if (mode === 'plain') await refuseLosingStrays(node)
-    await refuseLosingRivals(node, await context.nodes.othersThan(node))
+  perform: ({ nodeId, mode }, context) => promote(nodeId, mode, context),
+  undo: ({ primaryId }, context) => promote(primaryId, 'plain', context),
+}
+
+async function promote(nodeId: string, mode: Mode, context: StepContext): Promise<void> {
+  const node = await context.nodes.get(nodeId)
+  if (await isPrimary(node)) return
+  if (mode !== 'takeover') await waitFor(context, () => lackOfRecognition(node, mode, context), FAILOVER_TIMEOUT_MS)
+  await askToTakeOver(node, mode, context)
+  let askedAt = performance.now()
+  await waitFor(context, async () => {
+    if (await isPrimary(node)) return undefined
+    if (performance.now() - askedAt > AGAIN_MS) {
+      await askToTakeOver(node, mode, context)
+      askedAt = performance.now()
+    }
+    return `${node.name} is not a primary yet.`
+  }, FAILOVER_TIMEOUT_MS)
+}
+
+async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): Promise<void> {
+  const { primaryId } = (await node.view()).myself
+  if (primaryId === undefined) return
+  const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
+  await refuseUnfitSuccessor(node, primary.status === 'fulfilled' ? primary.value : undefined, mode, context)
+  // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
+  if (mode === 'plain') await refuseLosingStrays(node)
+  await refuseLosingRivals(node, await context.nodes.othersThan(node))
+  try {
     await node.run(['CLUSTER', 'FAILOVER', ...(mode === 'plain' ? [] : [asciiUpper(mode)])])
-    await waitFor(context, async () => ((await node.view()).myself.role === 'primary' ? undefined : `${node.name} is not a primary yet.`), FAILOVER_TIMEOUT_MS)
-  },
-  async undo({ primaryId }, context) {
-    const node = await context.nodes.get(primaryId)
-    if ((await node.view()).myself.role === 'primary') return
-    await refuseLosingStrays(node)
-    await refuseLosingRivals(node, await context.nodes.othersThan(node))
-    await node.run(['CLUSTER', 'FAILOVER'])
-    await waitFor(context, async () => ((await node.view()).myself.role === 'primary' ? undefined : `${node.name} is not a primary yet.`), FAILOVER_TIMEOUT_MS)
-  },
+  } catch (error) {
+    // It may have won an election meanwhile.
+    if (!(error instanceof TribRefusal) || !(await isPrimary(node))) throw error
+  }
+}
+
+/**
+ * Checks a replica against its primary. One that the others hold for failed is left out of views and plans, but may still answer and have
+ * its keys. It may as well hang, so it is asked only where the answer matters.
+ * @param primary undefined if there is no connection to it
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal }: Pick<StepContext, 'access' | 'onEvent' | 'signal'>): Promise<void> {
+  const doubted = primary === undefined && (await replicaHolding(replica)) !== 'keys' ? await connectToPrimaryOf(replica, access) : undefined
+  try {
+    await refuseUnsyncedReplica(replica, primary ?? doubted, { onEvent, signal, mode })
+  } finally {
+    doubted?.close()
+  }
+}
+
+async function connectToPrimaryOf(replica: TribNode, access: TribAccess): Promise<TribNode | undefined> {
+  const { myself, lines } = await replica.view()
+  const line = lines.find(({ nodeId }) => nodeId === myself.primaryId)
+  const loaded = line === undefined ? undefined : await loadDespiteGossip(line, replica.address, access)
+  return loaded !== undefined && 'node' in loaded ? loaded.node : undefined
+}
+
+/**
+ * A primary ignores the request of a node that it doesn't know as its replica, and the others refuse it their votes. News of a new replica
+ * takes up to half a node timeout, and after a lost election the next one has to wait for four.
+ */
+async function lackOfRecognition(replica: TribNode, mode: Mode, { nodes }: StepContext): Promise<string | undefined> {
+  const { nodeId, primaryId } = (await replica.view()).myself
+  if (primaryId === undefined) return undefined
+  const asked = await Promise.allSettled((await nodes.othersThan(replica)).map((other) => other.view()))
+  const views = asked.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
+  const unaware = views.filter(({ lines }) => !lines.some((line) => line.nodeId === nodeId && line.primaryId === primaryId))
+  const voters = views.filter(({ myself }) => myself.slotRanges.length > 0)
+  const unawareVoters = voters.filter((view) => unaware.includes(view))
+  const lacksVotes = unawareVoters.length * 2 >= voters.length
+  const first = unaware.find(({ myself }) => mode === 'plain' && myself.nodeId === primaryId) ?? (lacksVotes ? unawareVoters[0] : undefined)
+  return first === undefined ? undefined : `${nodes.nameOf(first.myself.nodeId)} does not know yet that ${replica.name} is a replica.`
+}
+
+async function isPrimary(node: TribNode): Promise<boolean> {
+  return (await node.view()).myself.role === 'primary'
 }

@@ -3,6 +3,7 @@ import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { AgreedStep, ForgetStep, FreshNodesStep, JoinedStep, MeetStep, ReplicateStep, ResetStep, SetEpochStep, ShutdownStep } from '../plan/step.ts'
 import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../cluster-join.ts'
+import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
 import { returnAsPrimary } from './become-primary.ts'
@@ -75,10 +76,13 @@ export const replicate: StepSpec<ReplicateStep> = {
   async perform({ nodeId, primaryId, previousId }, context) {
     if (primaryId !== previousId) await follow(nodeId, primaryId, context)
   },
-  async lack({ nodeId, primaryId }, { nodes }) {
+  async lack({ nodeId, primaryId, waitsForSync }, context) {
+    const { nodes } = context
     const node = await nodes.get(nodeId)
     const { myself } = await node.view()
-    return myself.primaryId === primaryId ? undefined : `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
+    if (myself.primaryId !== primaryId) return `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
+    if (waitsForSync === true) await refuseUnsyncedReplica(node, await nodes.get(primaryId), context)
+    return undefined
   },
   async undo({ nodeId, previousId, isFresh }, context) {
     if (isFresh === true) return

@@ -41,7 +41,7 @@ export function addSteps(view: ClusterView, newcomer: PlannedNode, primary: Load
   const members = view.loaded.map(({ myself }) => myself.nodeId)
   const nodeIds = [newcomer.nodeId, ...members]
   const joins: Step[] = [{ do: 'meet', nodeIds, newcomerIds: [newcomer.nodeId] }, { do: 'joined', nodeIds }]
-  if (primary !== undefined) return [...joins, { do: 'replicate', nodeId: newcomer.nodeId, primaryId: primary.myself.nodeId, previousId: null }]
+  if (primary !== undefined) return [...joins, { do: 'replicate', nodeId: newcomer.nodeId, primaryId: primary.myself.nodeId, previousId: null, waitsForSync: true }]
   const source = planPrimaries(view)[0]
   return source === undefined ? joins : [{ do: 'copy-functions', sourceId: source.nodeId, targetId: newcomer.nodeId }, ...joins]
 }

@@ -5,6 +5,7 @@ import { agreementFinding, coverageFinding, missingNodeFindings, multipleOwnerFi
 import { readSlotFacts } from '../operation/slot-facts.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { reportReplicaLinks } from './check-replicas.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
 
 export interface CheckRequest extends TribAccess {
@@ -15,6 +16,8 @@ export interface CheckRequest extends TribAccess {
    * reported.
    */
   readonly searchMultipleOwners?: boolean | undefined
+  /** The cluster was made a moment ago, so a first sync that is under way is not worth a line. */
+  readonly isNew?: boolean | undefined
 }
 
 export interface CheckResult {
@@ -30,7 +33,8 @@ export async function checkCluster(request: CheckRequest): Promise<CheckResult> 
   const view = await loadCluster(request.seed, request)
   try {
     const strays = request.searchMultipleOwners === true ? strayKeyFindings(await readSlotFacts(view, slotsOf([[0, SLOT_COUNT - 1]]))) : []
-    return reportCheck(view, { ...request, strays })
+    const { findings, nodes } = reportCheck(view, { ...request, strays })
+    return { findings: [...findings, ...(await reportReplicaLinks(view, request))], nodes }
   } catch (error) {
     throw asRefusal(error)
   } finally {

@@ -2,6 +2,7 @@ import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } f
 import { chooseNode } from '../node-choice.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
+import { refuseUnfitSuccessor } from '../steps/failover.ts'
 
 export interface FailoverRequest extends ChangeRequest {
   /** The replica that becomes the primary; if absent, the seed itself. */
@@ -16,9 +17,18 @@ export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
     if (myself.primaryId === undefined) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} is a master. Name one of its replicas.`])
     const primary = view.loaded.find((one) => one.myself.nodeId === myself.primaryId)
     if (primary === undefined && request.mode === 'plain') throw new TribRefusal('UNREACHABLE', [`[ERR] The master of ${node.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`])
+    // The step checks this when its turn comes. A dry run has none, and a refusal here leaves no unfinished operation.
+    await refuseUnfitSuccessor(node, primary?.node, request.mode, { access: request, onEvent: withoutWarnings(request), signal: request.signal })
     request.onEvent({ kind: 'step', text: `Failing over to ${node.name}` })
     const outcome = await carryOut(view, { kind: 'failover', steps: [{ do: 'failover', nodeId: myself.nodeId, mode: request.mode, primaryId: myself.primaryId }] }, request)
     if (outcome === 'done') request.onEvent({ kind: 'ok', text: `Node ${node.name} is a master now.` })
     return outcome
   })
+}
+
+/** The step would repeat them. */
+function withoutWarnings({ onEvent, isDryRun }: FailoverRequest): FailoverRequest['onEvent'] {
+  return (event) => {
+    if (event.kind !== 'warning' || isDryRun === true) onEvent(event)
+  }
 }

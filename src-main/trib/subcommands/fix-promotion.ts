@@ -3,22 +3,31 @@ import { asciiUpper } from '../../engine/ascii.ts'
 import { carryOut, type ChangeRequest } from '../change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
+import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
 import { loadCluster } from '../cluster-view.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import { TribRefusal } from '../refusal.ts'
+import { replicaHolding } from '../replica-link.ts'
 
 /** How long fix waits for replicas to take over by themselves. An election takes them a few times the node timeout. */
 const ELECTION_MS = 4000
 const RISK = 'writes the master acknowledged in its last moments and had not passed on are lost.'
+const EMPTY_RISK = 'all keys of that master are lost, even if it returns.'
+
+interface PromotionRequest extends ChangeRequest {
+  readonly withUnreachable?: boolean | undefined
+}
 
 /**
  * Makes replicas primaries if their own primary is gone: with FORCE while most primaries are there to vote, else with TAKEOVER.
  * @returns how many
  */
-export async function promoteReplicas(view: ClusterView, request: ChangeRequest): Promise<number> {
+export async function promoteReplicas(view: ClusterView, request: PromotionRequest): Promise<number> {
   if (orphansOf(view).length === 0) return 0
   const later = await afterElection(view, request)
   try {
     let count = 0
-    for (const { dead, replica } of orphansOf(later)) count += await promote(later, dead, replica, request)
+    for (const { dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(dead, replicas, request), request)
     return count
   } finally {
     later.close()
@@ -27,15 +36,36 @@ export async function promoteReplicas(view: ClusterView, request: ChangeRequest)
 
 interface Orphan {
   readonly dead: ClusterNodeLine
-  readonly replica: LoadedNode
+  readonly replicas: readonly LoadedNode[]
+}
+
+interface Successor extends LoadedNode {
+  readonly hasNeverSynced: boolean
 }
 
 function orphansOf(view: ClusterView): Orphan[] {
   return view.missing.flatMap(({ line }) => {
     if (line.role !== 'primary' || line.slotRanges.length === 0) return []
-    const replica = view.loaded.find(({ myself }) => myself.primaryId === line.nodeId)
-    return replica === undefined ? [] : [{ dead: line, replica }]
+    const replicas = view.loaded.filter(({ myself }) => myself.primaryId === line.nodeId)
+    return replicas.length === 0 ? [] : [{ dead: line, replicas }]
   })
+}
+
+/**
+ * The replica that has come furthest. To promote one that has never synced gives the shard's keys up, as covering its slots would.
+ * @throws TribRefusal NOT_REPAIRED unless the user has allowed that
+ */
+async function bestSuccessor(dead: ClusterNodeLine, replicas: readonly LoadedNode[], { withUnreachable }: PromotionRequest): Promise<Successor> {
+  const rated = await Promise.all(replicas.map(async (replica) => {
+    const offset = replicationFactsIn(await infoOf(replica.node, 'replication'))?.offset ?? 0
+    return { ...replica, offset, hasNeverSynced: (await replicaHolding(replica.node)) === 'never-synced' }
+  }))
+  const best = rated.sort((a, b) => Number(a.hasNeverSynced) - Number(b.hasNeverSynced) || b.offset - a.offset)[0]!
+  if (!best.hasNeverSynced || withUnreachable === true) return best
+  throw new TribRefusal('NOT_REPAIRED', [
+    `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} has never synced with it. If it took over, the master would drop its keys when it returns.`,
+    '    Bring the master back. To give its keys up instead, use the --fix-with-unreachable-masters option.',
+  ])
 }
 
 async function afterElection(view: ClusterView, request: ChangeRequest): Promise<ClusterView> {
@@ -48,16 +78,17 @@ async function afterElection(view: ClusterView, request: ChangeRequest): Promise
   }
 }
 
-async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself }: LoadedNode, request: ChangeRequest): Promise<number> {
+async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced }: Successor, request: ChangeRequest): Promise<number> {
   const voters = view.loaded.filter((one) => one.myself.role !== 'replica' && one.myself.slotRanges.length > 0).length
   const lost = view.missing.filter(({ line }) => line.role === 'primary' && line.slotRanges.length > 0).length
   const mode = voters > lost ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
-  const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has its keys`
-  onEvent({ kind: 'repair', why: found, risk: RISK })
+  const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
+  const risk = hasNeverSynced ? EMPTY_RISK : RISK
+  onEvent({ kind: 'repair', why: found, risk })
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })
-  onEvent({ kind: 'note', text: `    Risk: ${RISK}` })
+  onEvent({ kind: 'note', text: `    Risk: ${risk}` })
   if (isDryRun !== true && confirm !== undefined && !(await confirm("Make it the master? (type 'yes' to accept): "))) return 0
   const outcome = await carryOut(view, { kind: 'fix', steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId }] }, request)
   return outcome === 'done' ? 1 : 0

@@ -31,7 +31,7 @@ export function grow(request: GrowRequest): Promise<ChangeOutcome> {
     for (const node of primaries) request.onEvent({ kind: 'note', text: `New master: ${node.host}:${node.port}` })
     for (const { replica, primary } of placements) request.onEvent({ kind: 'note', text: `Adding replica ${replica.host}:${replica.port} to ${primary.host}:${primary.port}` })
     const moves = await planShareOfNewcomers(view, primaries, request)
-    const replicates = placements.map(({ replica, primary }): Step => ({ do: 'replicate', nodeId: replica.nodeId, primaryId: primary.nodeId, previousId: null }))
+    const replicates = placements.map(({ replica, primary }): Step => ({ do: 'replicate', nodeId: replica.nodeId, primaryId: primary.nodeId, previousId: null, waitsForSync: true }))
     return carryOut(view, { kind: 'grow', steps: [...joinSteps(view, all, primaries), ...replicates, ...moves], question: QUESTION, newcomers: all }, request)
   })
 }

@@ -16,7 +16,7 @@ export function replicateNode(request: ReplicateRequest): Promise<ChangeOutcome>
     if (replica === primary) throw new TribRefusal('BAD_ARGUMENT', ['[ERR] A node cannot be its own replica.'])
     if (replica.myself.slotRanges.length > 0) throw new TribRefusal('NODE_HAS_SLOTS', [`[ERR] Node ${replica.node.name} serves slots: reshard them away first.`])
     request.onEvent({ kind: 'step', text: `${replica.node.name} as replica of ${primary.node.name}` })
-    const step = { do: 'replicate', nodeId: replica.myself.nodeId, primaryId: primary.myself.nodeId, previousId: replica.myself.primaryId ?? null } as const
+    const step = { do: 'replicate', nodeId: replica.myself.nodeId, primaryId: primary.myself.nodeId, previousId: replica.myself.primaryId ?? null, waitsForSync: true } as const
     return carryOut(view, { kind: 'replicate', steps: [step] }, request)
   })
 }

@@ -54,10 +54,17 @@ describe('a replica that takes over', () => {
     expect([replica.heard, primary.primaryId]).toEqual([[words], replica.nodeId])
   })
 
+  it('is asked again when it has given its first attempt up', async () => {
+    const { cluster, primary, replica, step } = withReplica()
+    replica.next(/^CLUSTER FAILOVER/, 'OK')
+    await performStep(step, cluster.context())
+    expect([replica.heard, primary.primaryId]).toEqual([['FAILOVER'], replica.nodeId])
+  })
+
   it.each(['performed', 'taken back'])('is given up after half a minute: %s', async (way) => {
     const { cluster, primary, replica, step } = withReplica()
     if (way === 'taken back') [primary.primaryId, replica.primaryId] = [replica.nodeId, undefined]
-    for (const node of cluster.nodes) node.next(/^CLUSTER FAILOVER/, 'OK')
+    for (const node of cluster.nodes) node.next(/^CLUSTER FAILOVER/, 'OK', Infinity)
     await expect(way === 'performed' ? performStep(step, cluster.context()) : undoStep(step, cluster.context())).rejects.toMatchObject({ code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 30 s.', `      ${way === 'performed' ? replica.name : primary.name} is not a primary yet.`] })
   })
 

@@ -37,7 +37,7 @@ describe('trib grow', () => {
     expect(lines.slice(lines.indexOf(CHECKED) + 1).slice(0, 2)).toEqual(['New master: 127.0.0.1:7004', 'Adding replica 127.0.0.1:7005 to 127.0.0.1:7004'])
     expect(plan.nodes.slice(3).map(({ port, role }) => `${port} ${role}`)).toEqual(['7004 primary', '7005 replica'])
     expect(plan.steps.map((step) => step.do).slice(0, 4)).toEqual(['copy-functions', 'meet', 'joined', 'replicate'])
-    expect(plan.steps[3]).toEqual({ do: 'replicate', nodeId: stranger.nodeId, primaryId: former.nodeId, previousId: null })
+    expect(plan.steps[3]).toEqual({ do: 'replicate', nodeId: stranger.nodeId, primaryId: former.nodeId, previousId: null, waitsForSync: true })
   })
 
   it('does nothing without a yes', async () => {

@@ -1,0 +1,74 @@
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { keyCountOf } from '../databases.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { waitFor } from '../operation/wait-joined.ts'
+import type { FailoverStep } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { LINK_ADVICE, readReplicaLink, replicaHolding } from '../replica-link.ts'
+import type { TribNode } from '../trib-node.ts'
+
+const POLL_MS = 100
+/** For a full sync that is under way. */
+const SYNC_MS = 120_000
+/** A replica tries to connect once a second. */
+const DOWN_MS = 3000
+/** A replica that cannot load what it gets asks for it again and again. Each of a primary's replicas may need this many syncs. */
+const SYNCS_PER_REPLICA = 2
+
+interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
+  /** How the replica is about to take over; plain if absent. */
+  readonly mode?: FailoverStep['mode'] | undefined
+}
+
+/**
+ * Refuses unless a replica holds its primary's data, and waits for a sync that is under way. Servers only compare offsets before a
+ * failover, and both are 0 at a primary that never had a replica. It would then copy from the empty node.
+ *
+ * A forced failover is meant for a broken link, so it is refused only if it would replace all of a primary's keys with none.
+ * @param primary undefined if it does not answer
+ * @throws TribRefusal NOT_SYNCED, UNREACHABLE, JOIN_TIMEOUT, CANCELLED; ConnectFailure
+ */
+export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext): Promise<void> {
+  if ((context.mode ?? 'plain') !== 'plain') return refuseEmptySuccessor(replica, primary, context)
+  if (primary === undefined) throw new TribRefusal('UNREACHABLE', [`[ERR] The master of ${replica.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`])
+  let mostSyncs: number | undefined
+  let downSince: number | undefined
+  await waitFor(context, async () => {
+    const link = await readReplicaLink(replica, primary)
+    if (link.state === 'synced') return undefined
+    downSince = link.state === 'down' ? (downSince ?? performance.now()) : undefined
+    if (downSince !== undefined && performance.now() - downSince > DOWN_MS) throw notSynced(link.sentence)
+    const syncCount = Number((await infoOf(primary, 'stats')).get('sync_full') ?? 0)
+    mostSyncs ??= syncCount + SYNCS_PER_REPLICA * (await replicaCountOf(primary))
+    if (syncCount > mostSyncs) throw notSynced(`Replica ${replica.name} starts to sync with its master ${primary.name} again and again, and never finishes.`)
+    return link.sentence
+  }, SYNC_MS, POLL_MS)
+}
+
+function notSynced(sentence: string): TribRefusal {
+  return new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, `      ${LINK_ADVICE}`])
+}
+
+async function replicaCountOf(primary: TribNode): Promise<number> {
+  const { myself, lines } = await primary.view()
+  return Math.max(1, lines.filter(({ primaryId }) => primaryId === myself.nodeId).length)
+}
+
+async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undefined, { onEvent }: SyncContext): Promise<void> {
+  const asked = primary === undefined ? undefined : await Promise.all([readReplicaLink(replica, primary), keyCountOf(primary)]).catch(unanswered)
+  const [link, keyCount = 0] = asked ?? []
+  if (link?.state === 'synced') return
+  const holding = await replicaHolding(replica)
+  if (holding !== 'keys' && keyCount > 0) {
+    throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`, `      ${LINK_ADVICE}`])
+  }
+  if (link !== undefined) onEvent({ kind: 'warning', text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.` })
+  else if (holding === 'never-synced') onEvent({ kind: 'warning', text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.` })
+}
+
+/** A primary that has stopped answering is what forced failovers are for. */
+function unanswered(failure: unknown): undefined {
+  if (failure instanceof ConnectFailure) return undefined
+  throw failure
+}

@@ -1,0 +1,74 @@
+import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
+import { replicationFactsIn } from '../explorer/replication/replication-info.ts'
+import { keyCountOf } from './databases.ts'
+import { infoOf } from './import/live/info-of.ts'
+import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'
+import { countKeys } from './mover/slot-commands.ts'
+import { slotsOf } from './plan/slot-ranges.ts'
+import type { TribNode } from './trib-node.ts'
+
+/** Whether a replica holds its primary's data. syncing: not yet, but a full sync is under way or about to start. down: no sync is in sight. */
+export type ReplicaLink = { readonly state: 'synced' } | { readonly state: 'syncing' | 'down'; readonly sentence: string }
+
+export const LINK_ADVICE = "The replica's log says why. Often its masterauth is missing or wrong, or it is older than its master and cannot load its data."
+
+/** Where neither INFO nor ROLE is allowed, keys are counted. Clients write meanwhile, so a replica may lack this share of them. */
+const LAGGING_SHARE = 0.01
+
+/**
+ * Asks both ends of a replication link.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function readReplicaLink(replica: TribNode, primary: TribNode): Promise<ReplicaLink> {
+  const [replicaInfo, primaryInfo] = await Promise.all([infoOf(replica, 'replication'), infoOf(primary, 'replication')])
+  const [own, theirs] = [replicationFactsIn(replicaInfo), replicationFactsIn(primaryInfo)]
+  if (own?.link === undefined || theirs === undefined) return linkWithoutInfo(replica, primary)
+  const listed = entriesOf(replica, listedReplicas(primaryInfo))
+  const isOnline = listed.length > 0 && listed.every((entry) => entry.isOnline)
+  if (own.link.state === 'connected') return isOnline && own.historyId === theirs.historyId ? { state: 'synced' } : syncing(replica, primary)
+  // During repl-diskless-sync-delay only the primary knows that a sync is coming.
+  return own.link.state === 'sync' || listed.some((entry) => !entry.isOnline) ? syncing(replica, primary) : down(replica, primary)
+}
+
+/** A primary knows its replicas by address only, and behind NAT or TLS by another one than we do. Then any entry may be the replica's. */
+function entriesOf({ address }: TribNode, listed: readonly ListedReplica[]): readonly ListedReplica[] {
+  const samePort = listed.filter(({ port }) => port === address.port)
+  const same = samePort.filter(({ host }) => host === address.host)
+  return [same, samePort].find((entries) => entries.length > 0) ?? listed
+}
+
+async function linkWithoutInfo(replica: TribNode, primary: TribNode): Promise<ReplicaLink> {
+  const state = replyBytes(replyItems(await replica.send(['ROLE']))?.[3])
+  if (state === 'connected') return { state: 'synced' }
+  // Some versions call it a handshake until the first byte of the data arrives.
+  if (state !== undefined) return state === 'sync' || state === 'handshake' ? syncing(replica, primary) : down(replica, primary)
+  const [ownCount, theirCount] = await Promise.all([keyCountOf(replica), keyCountOf(primary)])
+  if (ownCount >= theirCount * (1 - LAGGING_SHARE) && (theirCount === 0 || (await shardKeyCount(replica)) > 0)) return { state: 'synced' }
+  return { state: 'syncing', sentence: `Replica ${replica.name} has ${ownCount} key(s), and its master ${primary.name} has ${theirCount}.` }
+}
+
+function syncing(replica: TribNode, primary: TribNode): ReplicaLink {
+  return { state: 'syncing', sentence: `Replica ${replica.name} does not have the data of its master ${primary.name} yet.` }
+}
+
+function down(replica: TribNode, primary: TribNode): ReplicaLink {
+  return { state: 'down', sentence: `The link of replica ${replica.name} to its master ${primary.name} is down.` }
+}
+
+/** A replica that has changed its primary keeps the old one's keys until it has synced, so its total says nothing. */
+async function shardKeyCount(replica: TribNode): Promise<number> {
+  const { myself, lines } = await replica.view()
+  const slots = slotsOf(lines.find(({ nodeId }) => nodeId === myself.primaryId)?.slotRanges ?? [])
+  return (await countKeys(replica, slots)).reduce((sum, count) => sum + count, 0)
+}
+
+/**
+ * What a replica has to offer without a link. keys: some of its primary's slots. nothing: it has synced with an empty primary, or does not
+ * say. never-synced: it has none of them, and was never connected or still has another primary's keys.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function replicaHolding(replica: TribNode): Promise<'keys' | 'nothing' | 'never-synced'> {
+  if ((await shardKeyCount(replica)) > 0) return 'keys'
+  const wasNeverUp = (await infoOf(replica, 'replication')).get('master_link_down_since_seconds') === '-1'
+  return wasNeverUp || (await keyCountOf(replica)) > 0 ? 'never-synced' : 'nothing'
+}
