@@ -2,10 +2,13 @@ import type { Bytes } from '../engine/bytes.ts'
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { replyItems, type RespValue } from '../engine/resp/reply-value.ts'
 import type { ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
-import { inEachDatabase, keyCountOf } from './databases.ts'
+import { databaseSizes, inEachDatabase } from './databases.ts'
+import { infoOf } from './import/live/info-of.ts'
 import { PATIENT_MS, textOrRefuse } from './mover/slot-commands.ts'
+import type { OperationContext } from './operation/operation-context.ts'
+import { waitFor } from './operation/wait-joined.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
-import type { TribNode } from './trib-node.ts'
+import type { NodeView, TribNode } from './trib-node.ts'
 
 /** The keys of one node, in all its databases. */
 export interface NodeKeys {
@@ -17,6 +20,12 @@ export interface NodeKeys {
 
 /** Without a transaction, clients write between the counts. The smallest difference of this many looks is the one to trust. */
 const LOOKS = 5
+/** More than a transaction of one command for each slot takes. */
+const TRANSACTION_BYTES = 8_000_000
+const TRIM_MS = 600_000
+const POLL_MS = 50
+
+export type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
 
 /**
  * Counts a node's keys slot by slot, and compares the sum with its total. Both are read in one transaction, so clients can't write between.
@@ -24,11 +33,11 @@ const LOOKS = 5
  * @throws TribRefusal, ConnectFailure
  */
 export async function readNodeKeys(node: TribNode, myself: ClusterNodeLine): Promise<NodeKeys> {
-  const served = [...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)]
+  const served = servedSlots(myself)
   const bySlot = new Map<number, number>()
   let hiddenCount = 0
   for (const database of await inEachDatabase(node)) {
-    const keys = await readDatabase(database, [...new Set(served)])
+    const keys = await readDatabase(database, served)
     for (const [slot, count] of keys.bySlot) bySlot.set(slot, (bySlot.get(slot) ?? 0) + count)
     hiddenCount += keys.hiddenCount
   }
@@ -37,38 +46,98 @@ export async function readNodeKeys(node: TribNode, myself: ClusterNodeLine): Pro
 
 /** How many of these keys belong to slots that the node neither serves nor imports. No client can reach them. */
 export function strayCountOf({ bySlot, hiddenCount }: NodeKeys, myself: ClusterNodeLine): number {
-  const served = new Set([...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)])
+  const served = new Set(servedSlots(myself))
   return [...bySlot].reduce((sum, [slot, count]) => (served.has(slot) ? sum : sum + count), hiddenCount)
+}
+
+/**
+ * Waits until a node has deleted the keys of slots that have left it by an atomic migration. Redis does that key by key while a client
+ * uses CLIENT TRACKING. Until then they are in its total, and look like strays.
+ * @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure
+ */
+export function waitForTrim(node: TribNode, context: Waiting): Promise<void> {
+  return waitFor(context, async () => (isTrimming(await node.view()) ? `${node.name} is still deleting the keys of slots that it has given away.` : undefined), TRIM_MS, POLL_MS)
+}
+
+/**
+ * A node's keys, and its view at that moment, when it is not trimming and no slot is changing hands.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function readSettledKeys(node: TribNode, context: Waiting): Promise<NodeKeys & NodeView> {
+  for (let count = 1; ; count++) {
+    await waitForTrim(node, context)
+    const before = await node.view()
+    const keys = await readNodeKeys(node, before.myself)
+    const after = await node.view()
+    const isSettled = !isTrimming(before) && !isTrimming(after) && servedSlots(before.myself).join() === servedSlots(after.myself).join()
+    if (isSettled || count === LOOKS) return { ...keys, ...after }
+  }
+}
+
+function isTrimming({ info }: NodeView): boolean {
+  return Number(info.get('cluster_slot_migration_active_trim_running') ?? 0) > 0
+}
+
+/** The slots that a node serves or imports: it shows the keys of these. */
+export function servedSlots({ slotRanges, importing }: ClusterNodeLine): number[] {
+  return [...new Set([...slotsOf(slotRanges), ...importing.map(({ slot }) => slot)])]
 }
 
 /** Asks for no more slots than it takes to explain the total. */
 async function readDatabase(node: TribNode, served: readonly number[]): Promise<NodeKeys> {
-  for (const slots of [[], served]) {
-    const { keys } = await look(node, slots)
-    if (keys.hiddenCount === 0) return keys
-  }
+  if ((await totalOf(node)) === 0) return { bySlot: new Map(), hiddenCount: 0 }
+  const isAtomic = await hasRoomForTransaction(node)
+  const { keys } = await look(node, served, isAtomic)
+  if (keys.hiddenCount === 0) return keys
   const all = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
-  let best = await look(node, all)
+  let best = await look(node, all, isAtomic)
   for (let count = 1; count < LOOKS && !best.isExact && best.keys.hiddenCount > 0; count++) {
-    const next = await look(node, all)
+    const next = await look(node, all, false)
     if (next.keys.hiddenCount < best.keys.hiddenCount) best = next
   }
   return best.keys
 }
 
-async function look(node: TribNode, slots: readonly number[]): Promise<{ readonly keys: NodeKeys; readonly isExact: boolean }> {
-  const counting = slots.map((slot) => ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)])
-  const exact = await inTransaction(node, [['DBSIZE'], ...counting])
-  const [total, ...replies] = exact ?? (await node.sendAll([['DBSIZE'], ...counting], PATIENT_MS))
-  const counts = replies.map((reply) => Number(textOrRefuse(reply, node, 'CLUSTER COUNTKEYSINSLOT')))
-  const totalCount = total?.type === 'integer' ? Number(total.value) : await keyCountOf(node)
-  const bySlot = new Map(slots.flatMap((slot, i) => (counts[i]! > 0 ? [[slot, counts[i]!] as const] : [])))
-  return { keys: { bySlot, hiddenCount: Math.max(0, counts.reduce((left, count) => left - count, totalCount)) }, isExact: exact !== undefined }
+/** Queued commands count as used memory, and a full node would evict keys for them. */
+async function hasRoomForTransaction(node: TribNode): Promise<boolean> {
+  const memory = await infoOf(node, 'memory')
+  const limitBytes = Number(memory.get('maxmemory') ?? 0)
+  return limitBytes === 0 || limitBytes - Number(memory.get('used_memory')) > TRANSACTION_BYTES
 }
 
-/** @returns undefined if the server refuses the transaction: this user may not, or its memory is full */
-async function inTransaction(node: TribNode, commands: readonly (readonly Bytes[])[]): Promise<readonly RespValue[] | undefined> {
-  if (commands.length === 1) return node.sendAll(commands, PATIENT_MS)
+interface Look {
+  readonly keys: NodeKeys
+  readonly isExact: boolean
+}
+
+async function look(node: TribNode, slots: readonly number[], isAtomic: boolean): Promise<Look> {
+  const counting = slots.map((slot) => ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)])
+  const exact = isAtomic ? await inTransaction(node, [['DBSIZE'], ...counting]) : undefined
+  if (exact !== undefined) return { keys: keysOf(node, slots, exact.slice(1), Number(textOrRefuse(exact[0]!, node, 'DBSIZE'))), isExact: true }
+  const before = await totalOf(node)
+  const replies = await node.sendAll(counting, PATIENT_MS)
+  return { keys: keysOf(node, slots, replies, Math.min(before, await totalOf(node))), isExact: false }
+}
+
+function keysOf(node: TribNode, slots: readonly number[], replies: readonly RespValue[], totalCount: number): NodeKeys {
+  const counts = replies.map((reply) => Number(textOrRefuse(reply, node, 'CLUSTER COUNTKEYSINSLOT')))
+  const bySlot = new Map(slots.flatMap((slot, i) => (counts[i]! > 0 ? [[slot, counts[i]!] as const] : [])))
+  return { bySlot, hiddenCount: Math.max(0, counts.reduce((left, count) => left - count, totalCount)) }
+}
+
+/** The keys of the selected database; by INFO for users who may not run DBSIZE. */
+async function totalOf(node: TribNode): Promise<number> {
+  const reply = await node.send(['DBSIZE'], PATIENT_MS)
+  if (reply.type === 'integer') return Number(reply.value)
+  return (await databaseSizes(node)).find(({ database }) => database === node.database)?.keyCount ?? 0
+}
+
+/**
+ * Sends a transaction in one write, so that nothing else on this connection gets into it.
+ * @returns undefined if it is refused: the connection is read-only, this user may not, or the server's memory is full
+ * @throws ConnectFailure
+ */
+export async function inTransaction(node: TribNode, commands: readonly (readonly Bytes[])[]): Promise<readonly RespValue[] | undefined> {
   const replies = await node.sendAll([['MULTI'], ...commands, ['EXEC']], PATIENT_MS)
   const items = replyItems(replies.at(-1))
   return items?.length === commands.length ? items : undefined

@@ -1,4 +1,4 @@
-import { keyCountOf } from '../databases.ts'
+import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -6,7 +6,6 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { AtomicMover } from './atomic/atomic-mover.ts'
 import { chooseWay } from './move-way.ts'
-import { countKeys } from './slot-commands.ts'
 import { SlotMover } from './slot-mover.ts'
 import { waitUntilReady } from './wait-until-ready.ts'
 
@@ -17,7 +16,7 @@ import { waitUntilReady } from './wait-until-ready.ts'
 export async function moveSlots(move: SlotMove, context: StepContext): Promise<void> {
   if (move.slots.length === 0) return
   const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
-  await refuseLosingStrays(move, source)
+  await refuseLosingStrays(move, source, context)
   await waitUntilReady(move, context)
   const { way, why } = await chooseWay(move, source, target, context.settings)
   if (way !== 'keys') {
@@ -29,35 +28,22 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
   await (await SlotMover.prepare(move, context)).run()
 }
 
-/** How often strays are counted. Clients write meanwhile, so the lowest count is the one to trust. */
-const LOOKS = 5
-
 /**
  * Refuses to take the last slot from a primary that has keys of other slots. It would become a replica of the receiver
- * (cluster-allow-replica-migration) and drop everything it has, including keys of slots that it never served. These are found by comparing
- * totals, because newer servers don't count keys of foreign slots.
+ * (cluster-allow-replica-migration) and drop everything it has, including keys of slots that it never served.
  * @throws TribRefusal NEEDS_FIX
  */
-async function refuseLosingStrays(move: SlotMove, source: TribNode): Promise<void> {
+async function refuseLosingStrays(move: SlotMove, source: TribNode, context: StepContext): Promise<void> {
   const { myself } = await source.view()
   const leaving = new Set(move.slots)
   const owned = slotsOf(myself.slotRanges)
   if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return
-  let strayCount = Infinity
-  for (let look = 0; look < LOOKS && strayCount > 0; look++) strayCount = Math.min(strayCount, await countStrays(source, owned))
-  if (strayCount <= 0) return
+  const keys = await readSettledKeys(source, context)
+  // Keys of slots that it imports would be lost as well.
+  const strayCount = strayCountOf(keys, { ...keys.myself, importing: [] })
+  if (strayCount === 0) return
   throw new TribRefusal('NEEDS_FIX', [
     `[ERR] Node ${source.name} has ${strayCount} key(s) of slots that it does not serve. It would lose them with its last slot.`,
     '      slotscope trib fix brings them to their owners first.',
   ])
-}
-
-async function countStrays(node: TribNode, owned: readonly number[]): Promise<number> {
-  const before = total(await countKeys(node, owned))
-  const all = await keyCountOf(node)
-  return all - Math.max(before, total(await countKeys(node, owned)))
-}
-
-function total(counts: readonly number[]): number {
-  return counts.reduce((sum, count) => sum + count, 0)
 }

@@ -28,11 +28,12 @@ describe('a node that gives its last slot away', () => {
   })
 
   it.each([
-    ['made', /INFO keyspace/, (keys: Map<string, string>, i: number) => keys.set(`{${tagOfSlot(1)}}:new:${i}`, '')],
+    ['made', /DBSIZE/, (keys: Map<string, string>, i: number) => keys.set(`{${tagOfSlot(1)}}:new:${i}`, '')],
     ['deleted', /COUNTKEYSINSLOT 1$/, (keys: Map<string, string>) => keys.delete([...keys.keys()][0] ?? '')],
-  ] as const)('is not stopped by keys that clients have just %s', async (_, moment, change) => {
+  ] as const)('is not stopped by keys that clients have just %s, where transactions are forbidden', async (_, moment, change) => {
     const cluster = ModelCluster.start(SLOTS)
     cluster.fill([1])
+    cluster.source.when(/^MULTI/, () => failed('NOPERM this user has no permissions to run the multi command'), Infinity)
     let i = 0
     cluster.source.when(moment, () => void change(cluster.source.keys(), i++), 12)
     await cluster.move(SLOTS)
@@ -41,7 +42,9 @@ describe('a node that gives its last slot away', () => {
 
   it.each([[4, true], [5, false]])('is looked at several times: %i wrong pictures', async (times, mayGo) => {
     const cluster = ModelCluster.start(SLOTS)
-    cluster.source.when(/INFO keyspace/, () => 'db0:keys=7,expires=0\r\n', times)
+    cluster.source.when(/^MULTI/, () => failed('NOPERM this user has no permissions to run the multi command'), Infinity)
+    // Three totals are read before all slots are counted, and two for each count.
+    cluster.source.when(/DBSIZE/, () => 7, 3 + 2 * times)
     const outcome = await cluster.move(SLOTS).then(() => 'moved', () => 'refused')
     expect(outcome).toBe(mayGo ? 'moved' : 'refused')
   })
@@ -102,5 +105,5 @@ it.each([['once where there are none', SLOTS, 1], ['not at all where the last sl
   const cluster = ModelCluster.start(owned)
   if (owned.length === 0) for (const slot of SLOTS) cluster.target.slots.owners.set(slot, cluster.target.nodeId)
   await cluster.move(SLOTS)
-  expect(cluster.source.heardOf(/INFO keyspace/)).toHaveLength(looks)
+  expect(cluster.source.heardOf(/DBSIZE/)).toHaveLength(looks)
 })
