@@ -48,7 +48,7 @@ export async function checkSnapshot(folder: string, name: string, onEvent: TribL
   const cutter = new DumpCutter()
   const databases = new Set<number>()
   for await (const { database } of readSnapshot(folder, name, cutter)) databases.add(database)
-  if (cutter.functionCount > 0) onEvent({ kind: 'warning', text: `${name} also has ${cutter.functionCount} function libraries. Only keys are restored: load those with FUNCTION LOAD.` })
+  if (cutter.libraries.length > 0) onEvent({ kind: 'warning', text: `${name} also has ${cutter.libraries.length} function libraries. Only keys are restored: load those with FUNCTION LOAD.` })
   return [...databases]
 }
 

@@ -2,10 +2,10 @@ import type { Bytes } from '../../bytes.ts'
 import { ByteSource } from './byte-source.ts'
 import { Crc64 } from './crc64.ts'
 import { readLength } from './length.ts'
-import { objectTypeOf, OPCODE } from './object-type.ts'
+import { isKeyMeta, objectTypeOf, OPCODE } from './object-type.ts'
 import { corrupt, RdbChecksumError, RdbFormatError } from './rdb-format-error.ts'
 import { skipObject } from './skip-object.ts'
-import { skipModuleAuxiliary, skipSlotImport, skipSlotInfo } from './skipped-hints.ts'
+import { skipKeyMeta, skipModuleAuxiliary, skipSlotImport, skipSlotInfo } from './skipped-hints.ts'
 import { readString } from './string-encoding.ts'
 
 export interface DumpedKey {
@@ -22,7 +22,8 @@ const FIRST_VERSION_WITH_CHECKSUM = 5
 export class DumpCutter {
   /** When the snapshot was made, if the file says so. Known before the first key. */
   madeAtMs: number | undefined
-  functionCount = 0
+  /** The code of each function library. They come before the first key. */
+  readonly libraries: Bytes[] = []
   private version: number | undefined
   private database = 0
   private expiresAtMs: number | undefined
@@ -70,13 +71,13 @@ export class DumpCutter {
       case OPCODE.expireTime: return (this.expiresAtMs = source.uint32LE() * 1000)
       case OPCODE.expireTimeMs: return (this.expiresAtMs = Number(source.int64LE()))
       case OPCODE.aux: return this.noteField(readString(source), readString(source))
-      case OPCODE.function2: return [readString(source), this.functionCount++]
+      case OPCODE.function2: return this.libraries.push(readString(source))
       case OPCODE.resizeDb: return [readLength(source), readLength(source)]
       case OPCODE.idle: return readLength(source)
       case OPCODE.freq: return source.byte()
       case OPCODE.moduleAux: return skipModuleAuxiliary(source)
       case OPCODE.slotInfo: return skipSlotInfo(source)
-      case OPCODE.slotImport: return skipSlotImport(source)
+      case OPCODE.slotImport: return isKeyMeta(code, version) ? keys.push(this.readKey(source, code, version)) : skipSlotImport(source)
       case OPCODE.eof: return this.readEnd(source, version)
       default: return keys.push(this.readKey(source, code, version))
     }
@@ -86,11 +87,19 @@ export class DumpCutter {
     if (name === 'ctime') this.madeAtMs = Number(value) * 1000
   }
 
-  private readKey(source: ByteSource, typeByte: number, version: number): DumpedKey {
+  /** In a payload as in a file, what modules have attached to a key stands before its type. */
+  private readKey(source: ByteSource, code: number, version: number): DumpedKey {
+    const headStart = source.at - 1
+    let typeByte = code
+    if (isKeyMeta(code, version)) {
+      skipKeyMeta(source)
+      typeByte = source.byte()
+    }
+    const head = source.buffer.subarray(headStart, source.at)
     const key = readString(source)
     const start = source.at
     skipObject(source, objectTypeOf(typeByte, version))
-    const body = Buffer.concat([Buffer.of(typeByte), source.buffer.subarray(start, source.at), Buffer.of(version & 255, version >> 8)])
+    const body = Buffer.concat([head, source.buffer.subarray(start, source.at), Buffer.of(version & 255, version >> 8)])
     const { database, expiresAtMs } = this
     this.expiresAtMs = undefined
     return { database, key, expiresAtMs, dump: body.latin1Slice() + new Crc64().update(body).littleEndian().latin1Slice() }

@@ -1,6 +1,6 @@
 /**
- * The type byte before a serialised value (rdb.h, RDB_TYPE_*; 20 and 21 came with Redis 7.2, 22 to 25 with 7.4). Valkey
- * uses 22 for another type, which is 22 + 256 here (objectTypeOf).
+ * The type byte before a serialised value (rdb.h, RDB_TYPE_*; 20 and 21 came with Redis 7.2, 22 to 25 with 7.4, 26 with 8.6,
+ * 27 and 28 with 8.8). Valkey uses 22 for another type, which is 22 + 256 here (objectTypeOf).
  */
 export const OBJECT_TYPE = {
   string: 0,
@@ -28,6 +28,9 @@ export const OBJECT_TYPE = {
   hashListpackExPreGa: 23,
   hashMetadata: 24,
   hashListpackEx: 25,
+  streamListpacks4: 26,
+  streamListpacks5: 27,
+  array: 28,
   /** Valkey 9.0's RDB_TYPE_HASH_2: a hash with expiring fields. */
   valkeyHash: 22 + 256,
 } as const
@@ -35,6 +38,8 @@ export const OBJECT_TYPE = {
 /** The opcodes between values of an RDB file (rdb.h, RDB_OPCODE_*; slotInfo came with 7.4's version 12, slotImport with Valkey's 80). */
 export const OPCODE = {
   slotImport: 243,
+  /** Redis 8.6 and later: what modules have attached to the key that follows. */
+  keyMeta: 243,
   slotInfo: 244,
   function2: 245,
   functionPreGa: 246,
@@ -60,6 +65,13 @@ const VALKEY_VERSION = 80
 
 export function isReadableVersion(version: number): boolean {
   return (version >= 1 && version <= NEWEST_REDIS_VERSION) || version === VALKEY_VERSION
+}
+
+const FIRST_VERSION_WITH_KEY_META = 13
+
+/** Redis and Valkey use the same opcode for different records. */
+export function isKeyMeta(code: number, version: number): boolean {
+  return code === OPCODE.keyMeta && version >= FIRST_VERSION_WITH_KEY_META && version < VALKEY_VERSION
 }
 
 /** The type that a byte stands for, which depends on the RDB version of the file or payload. */

@@ -2,7 +2,7 @@ import type { ByteSource } from './byte-source.ts'
 import { skipForeignObject } from './foreign-object.ts'
 import { readLength } from './length.ts'
 import { OBJECT_TYPE as TYPE } from './object-type.ts'
-import { RdbFormatError } from './rdb-format-error.ts'
+import { corrupt, RdbFormatError } from './rdb-format-error.ts'
 import { readBlob } from './string-encoding.ts'
 
 /* The layout of each type, as far as it takes to find where a value ends. */
@@ -29,10 +29,31 @@ const scoreText: Skip = (source) => {
 const TIME = raw(8)
 const STREAM_ID = raw(16)
 
-function stream(revision: 1 | 2 | 3): Skip {
-  const consumers = list(text, TIME, ...(revision === 3 ? [TIME] : []), list(STREAM_ID))
-  const groups = list(text, numbers(revision === 1 ? 2 : 3), list(STREAM_ID, TIME, number), consumers)
-  return all(list(text, text), numbers(revision === 1 ? 3 : 8), groups)
+/** Since 8.6, for XADD IDMP: two settings, the ids that each producer has sent lately with their entries, and two counters. */
+const PRODUCER_IDS = all(numbers(2), list(text, list(text, numbers(2))), numbers(2))
+
+function stream(revision: 1 | 2 | 3 | 4 | 5): Skip {
+  const since = (first: number, part: Skip): Skip => (revision >= first ? part : all())
+  const consumers = list(text, TIME, since(3, TIME), list(STREAM_ID))
+  const releasedByNack = since(5, list(STREAM_ID))
+  const groups = list(text, numbers(2), since(2, number), list(STREAM_ID, TIME, number), consumers, releasedByNack)
+  return all(list(text, text), numbers(3), since(2, numbers(5)), groups, since(4, PRODUCER_IDS))
+}
+
+/** By their tags: string, integer, float, short string (AR_RDB_TAG_*). */
+const ARRAY_ELEMENTS: readonly Skip[] = [text, raw(8), raw(8), text]
+
+/** The number of elements, the position of ARINSERT if there is one, and each element with its index and tag. */
+const array: Skip = (source) => {
+  const count = readLength(source)
+  if (readLength(source) !== 0) number(source)
+  for (let left = count; left > 0; left--) {
+    number(source)
+    const tag = readLength(source)
+    const element = ARRAY_ELEMENTS[tag]
+    if (element === undefined) throw corrupt(`unknown array element ${tag}`)
+    element(source)
+  }
 }
 
 const PACKED = [TYPE.string, TYPE.hashZipmap, TYPE.listZiplist, TYPE.setIntset, TYPE.zsetZiplist, TYPE.hashZiplist, TYPE.hashListpack, TYPE.zsetListpack, TYPE.setListpack]
@@ -52,6 +73,9 @@ const LAYOUTS: ReadonlyMap<number, Skip> = new Map([
   [TYPE.streamListpacks, stream(1)],
   [TYPE.streamListpacks2, stream(2)],
   [TYPE.streamListpacks3, stream(3)],
+  [TYPE.streamListpacks4, stream(4)],
+  [TYPE.streamListpacks5, stream(5)],
+  [TYPE.array, array],
 ])
 
 /** Reads past a value of any type, a module's too, without building it. @throws RdbFormatError */

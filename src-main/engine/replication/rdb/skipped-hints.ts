@@ -13,6 +13,14 @@ export function skipModuleAuxiliary(source: ByteSource): void {
   skipModuleFields(source)
 }
 
+/** Skips what modules have attached to a key: for each, four bytes that name its class, and its fields. */
+export function skipKeyMeta(source: ByteSource): void {
+  for (let left = readLength(source); left > 0; left--) {
+    source.skip(4)
+    skipModuleFields(source)
+  }
+}
+
 /** Skips the slots that a Valkey primary was importing: a name, and ranges of slots. The cluster bus tells whether they become its own. */
 export function skipSlotImport(source: ByteSource): void {
   readString(source)
