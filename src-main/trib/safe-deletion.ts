@@ -5,6 +5,7 @@ import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../engine/resp/reply-value.ts'
 import { keyCountOf } from './databases.ts'
 import type { TribListener } from './event.ts'
+import { STREAM_WITHOUT_PRODUCER_IDS } from './import/live/stream-seal.ts'
 import { countKeys } from './mover/slot-commands.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import { TribRefusal } from './refusal.ts'
@@ -129,9 +130,10 @@ function isOne(reply: RespValue | undefined): boolean {
  * - `drop` deletes the sealed copy, and returns how many keys that were.
  * If something else is there, nothing is done, and the error is TAKEN.
  *
- * The seal is a digest of DUMP, with two exceptions. Large sets and hashes change their order by themselves, so theirs is the sum of the
+ * The seal is a digest of DUMP, with three exceptions. Large sets and hashes change their order by themselves, so theirs is the sum of the
  * digests of their items. Fields of a hash may expire: then it is a list of all fields, each with a digest and its expiry time, and those
- * that have expired since may be missing.
+ * that have expired since may be missing. A stream forgets the ids of its producers, so these are left out; a seal in an earlier release's
+ * record has them.
  */
 const SEALED_COPY_SCRIPT: Bytes = `
 if redis.replicate_commands then redis.replicate_commands() end
@@ -153,6 +155,7 @@ local function fields()
   end
   return table.concat(marks, ' ')
 end
+${STREAM_WITHOUT_PRODUCER_IDS}
 local function look(byField)
   local dump = redis.call('DUMP', key)
   if not dump then return '' end
@@ -161,6 +164,7 @@ local function look(byField)
   if byField or (kind >= 22 and kind <= 25) then return fields() end
   if kind == 2 then return sum(redis.call('SMEMBERS', key), 1) end
   if kind == 4 then return sum(redis.call('HGETALL', key), 2) end
+  if kind == 26 or kind == 27 then return digest(withoutProducerIds(dump, kind == 27)) end
   return digest(dump)
 end
 local function isUntouched()
@@ -168,7 +172,7 @@ local function isUntouched()
   local byField = string.find(seal, ':', 1, true)
   local now = look(byField)
   if now == '' or now == seal then return true end
-  if not byField then return false end
+  if not byField then return digest(redis.call('DUMP', key)) == seal end
   local left = {}
   for mark in string.gmatch(seal, '%S+') do left[mark] = true end
   for mark in string.gmatch(now, '%S+') do

@@ -2,8 +2,11 @@ import { replyBytes } from '../../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../../explorer/cluster-nodes-text.ts'
 import type { TribNode } from '../../trib-node.ts'
 
-/** Commands of which servers don't tell those who track changes, whatever their version. */
-const ON_STREAMS = /^cmdstat_(xreadgroup|xack|xackdel|xclaim|xautoclaim|xsetid|xgroup(\|\w+)?)$/
+/**
+ * Servers don't tell those who track changes of most commands on streams, and new versions bring more of them. So all count, except those
+ * that only read or are known to be told.
+ */
+const ON_STREAMS = /^cmdstat_(?!(xadd|xdel|xtrim|xlen|xrange|xrevrange|xread|xpending|xinfo(\|\w+)?)$)x/
 
 /** How often they were called. Compared with an earlier count, it shows whether anything may have changed silently. */
 export interface SilentCalls {
