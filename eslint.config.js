@@ -85,7 +85,7 @@ export default ts.config(
   },
   {
     files: ['src-main/trib/**/*.ts'],
-    ignores: ['safe-deletion.ts', 'mover/hand-over-script.ts', 'mover/migrate-command.ts', 'steps/reset.ts', 'steps/membership.ts', 'backup/key-restorer.ts'].map((file) => `src-main/trib/${file}`),
+    ignores: ['safe-deletion.ts', 'mover/hand-over-script.ts', 'mover/migrate-command.ts', 'steps/reset.ts', 'steps/membership.ts', 'backup/key-restorer.ts', 'carry-libraries.ts'].map((file) => `src-main/trib/${file}`),
     rules: { 'no-restricted-syntax': ['error', ...everywhere, ...deletion] },
   },
   {

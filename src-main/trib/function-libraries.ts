@@ -1,5 +1,6 @@
 import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
+import type { TribListener } from './event.ts'
 import { TribRefusal } from './refusal.ts'
 import { serverWords } from './server-words.ts'
 import type { TribNode } from './trib-node.ts'
@@ -9,11 +10,36 @@ export type Libraries = ReadonlyMap<Bytes, Bytes>
 
 /** @throws TribRefusal if the node knows functions but refuses to list them */
 export async function librariesOf(node: TribNode): Promise<Libraries | { readonly unsupported: string }> {
+  const listed = await listLibraries(node)
+  if (!('refusal' in listed)) return listed
+  if (listed.isUnsupported) return { unsupported: listed.refusal }
+  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to FUNCTION LIST: ${listed.refusal}`])
+}
+
+/** The same for those who can go on without them: any refusal is returned. @throws ConnectFailure */
+export async function listLibraries(node: TribNode): Promise<Libraries | { readonly refusal: string; readonly isUnsupported: boolean }> {
   const reply = await node.send(['FUNCTION', 'LIST', 'WITHCODE'])
-  if (reply.type !== 'error') return new Map((replyItems(reply) ?? []).map((library) => [fieldOf(library, 'library_name'), fieldOf(library, 'library_code')]))
-  const unsupported = serverWords(reply.message)
-  if (/unknown command/i.test(unsupported)) return { unsupported }
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to FUNCTION LIST: ${unsupported}`])
+  if (reply.type === 'error') return { refusal: serverWords(reply.message), isUnsupported: /unknown command/i.test(reply.message) }
+  return new Map((replyItems(reply) ?? []).map((library) => [fieldOf(library, 'library_name'), fieldOf(library, 'library_code')]))
+}
+
+/** What a node has to pass on. If it doesn't say, that is none, with a warning. @throws ConnectFailure */
+export async function librariesToCarry(node: TribNode, onEvent: TribListener): Promise<Libraries> {
+  const listed = await listLibraries(node)
+  if (!('refusal' in listed)) return listed
+  if (!listed.isUnsupported) onEvent({ kind: 'warning', text: `If ${node.name} has function libraries, they are left out. It replied to FUNCTION LIST: ${listed.refusal}` })
+  return new Map()
+}
+
+/** @returns the server's words if it refuses @throws ConnectFailure */
+export async function loadLibrary(node: TribNode, code: Bytes, options: readonly Bytes[] = []): Promise<string | undefined> {
+  const reply = await node.send(['FUNCTION', 'LOAD', ...options, code])
+  return reply.type === 'error' ? serverWords(reply.message) : undefined
+}
+
+/** From its first line, such as `#!lua name=mylib`. */
+export function libraryNameOf(code: Bytes): Bytes | undefined {
+  return /^#![^\n]*?\bname=["']?(\w+)/i.exec(code)?.[1]
 }
 
 function fieldOf(library: RespValue, name: string): Bytes {

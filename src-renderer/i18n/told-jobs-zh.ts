@@ -43,4 +43,14 @@ const BACKUP: readonly Rule[] = [
   [/^Stopped between two keys\. The backup is incomplete\. What was read so far is in (.+), in files.*$/s, (folder) => `已停下。${folder} 中的备份不完整。`],
 ]
 
-export const JOBS: readonly Rule[] = [...CREATE, ...IMPORT, ...BACKUP]
+const LIBRARIES: readonly Rule[] = [
+  [/^Function library (\S+) is left out: (\S+) has other code.*$/, (name, node) => `不会加载函数库 ${name}：${node} 上已有同名但代码不同的函数库。`],
+  [/^Function library (\S+) is left out: (\S+) replied to (FUNCTION \w+): (.*)$/s, (name, node, command, reply) => `不会加载函数库 ${name}：${node} 对 ${command} 的回复是 ${reply}`],
+  [/^The cluster has other code for these function libraries\..*: (.+)$/, (names) => `集群中这些函数库的代码不同，它们会先被保存，然后被替换：${names}`],
+  [/^The function libraries that are replaced are saved in (.+)$/s, (folder) => `被替换的函数库保存在 ${folder}`],
+  [/^If (\S+) has function libraries, they are left out\. It replied to FUNCTION LIST: (.*)$/s, (node, reply) => `如果 ${node} 有函数库，它们不会被包含。它对 FUNCTION LIST 的回复是 ${reply}`],
+  [/^The backup has different code for function library (\S+),.*$/, (name) => `备份中各主节点的函数库 ${name} 代码不同，将恢复第一份。`],
+  [/^Function libraries that were copied stay in the cluster: (.+)$/, (names) => `已复制的函数库仍留在集群中：${names}`],
+]
+
+export const JOBS: readonly Rule[] = [...CREATE, ...IMPORT, ...BACKUP, ...LIBRARIES]

@@ -12,6 +12,9 @@ export const UNFINISHED = '.part'
 const DATABASES_GUARD = 'keys--databases.jsonl'
 const GUARD_TEXT = 'Newer Slotscope only'
 
+/** The function libraries of a backup, if there are any. */
+export const LIBRARY_FILE = 'functions.jsonl'
+
 const KEY_FILE = /^(?:keys-(?!-)|db(\d+)-keys-).*\.jsonl(\.part)?$/
 
 export interface KeyFile {
@@ -40,7 +43,7 @@ export class BackupFolder {
   }
 
   get hasKeys(): boolean {
-    return this.names.length > 0
+    return this.names.some((name) => name !== LIBRARY_FILE)
   }
 
   /**
@@ -63,6 +66,12 @@ export class BackupFolder {
     }
   }
 
+  /** They are on disk when this returns. */
+  writeLibraries(lines: string): void {
+    this.names.push(LIBRARY_FILE)
+    writeFileSync(join(this.path, LIBRARY_FILE + UNFINISHED), lines, { mode: 0o600, flush: true })
+  }
+
   /**
    * Gives all files their final names, and writes the layout last. Key files of an earlier backup that this one doesn't have, such as those
    * of a node that has left, are set aside under other names: restore would bring back old keys from them.
@@ -74,7 +83,7 @@ export class BackupFolder {
       this.names.unshift(DATABASES_GUARD)
     }
     const own = new Set(this.names.flatMap((name) => [name, name + UNFINISHED]))
-    const others = readdirSync(this.path).filter((name) => (KEY_FILE.test(name) || name === DATABASES_GUARD) && !own.has(name))
+    const others = readdirSync(this.path).filter((name) => (KEY_FILE.test(name) || [DATABASES_GUARD, LIBRARY_FILE, LIBRARY_FILE + UNFINISHED].includes(name)) && !own.has(name))
     for (const name of others) renameSync(join(this.path, name), this.freePath(`${name}.old`))
     for (const name of this.names) renameSync(join(this.path, name + UNFINISHED), join(this.path, name))
     writeFileSync(join(this.path, 'nodes.json'), `${JSON.stringify(nodes, undefined, 2)}\n`)

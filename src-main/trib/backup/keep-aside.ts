@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { TribNode } from '../trib-node.ts'
-import { keyFileName } from './backup-folder.ts'
+import { keyFileName, LIBRARY_FILE } from './backup-folder.ts'
 import { readKeys } from './key-reader.ts'
+import { libraryLines, type NamedCode } from './library-file.ts'
 import { storedLine } from './stored-key.ts'
 
 /**
@@ -24,4 +25,12 @@ export async function keepAside(node: TribNode, keys: readonly Bytes[], folder: 
     closeSync(fd)
   }
   return stored.map(({ key }) => key)
+}
+
+/** The same for function libraries that are about to be replaced. */
+export function keepLibrariesAside(libraries: readonly NamedCode[], folder: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 })
+  appendFileSync(join(folder, LIBRARY_FILE), libraryLines(libraries), { mode: 0o600, flush: true })
+  // A folder counts as a backup by its key files.
+  appendFileSync(join(folder, keyFileName('aside', 0)), '', { mode: 0o600 })
 }

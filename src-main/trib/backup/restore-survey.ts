@@ -1,3 +1,4 @@
+import type { TribListener } from '../event.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -8,6 +9,7 @@ import type { StoredKey } from './stored-key.ts'
 
 interface SurveyChoices {
   readonly folder: string
+  readonly onEvent: TribListener
   readonly renewsTtl?: boolean | undefined
 }
 
@@ -25,6 +27,7 @@ export class RestoreSurvey {
     const survey = new RestoreSurvey()
     const databases = new Set<number>()
     for (const file of files) {
+      if (file.database === 'snapshot') choices.onEvent({ kind: 'step', text: `Checking ${file.name}` })
       for await (const { database, keys } of batchesOf(choices.folder, file)) {
         if (!databases.has(database)) await refuseMissingDatabase(owners, database)
         databases.add(database)

@@ -1,8 +1,10 @@
 import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Bytes } from '../../engine/bytes.ts'
 import { DumpCutter } from '../../engine/replication/rdb/dump-cutter.ts'
 import { textOfFile } from '../../explorer/user-text.ts'
 import type { TribListener } from '../event.ts'
+import { libraryNameOf } from '../function-libraries.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { KeyBatch } from './stored-key.ts'
 
@@ -42,14 +44,17 @@ function primaryIdsIn(folder: string): string[] {
   return Array.from(text.matchAll(/"name": *"([0-9a-f]{40})"[^{}]*?"replicate": *null/g), (match) => match[1]!)
 }
 
-/** Reads a snapshot to its end, where its checksum is. @returns the databases that it has keys of @throws TribRefusal */
-export async function checkSnapshot(folder: string, name: string, onEvent: TribListener): Promise<number[]> {
-  onEvent({ kind: 'step', text: `Checking ${name}` })
+/** Its function libraries, which stand before its first key. @throws TribRefusal */
+export async function librariesInSnapshot(folder: string, name: string): Promise<[name: Bytes, code: Bytes][]> {
   const cutter = new DumpCutter()
-  const databases = new Set<number>()
-  for await (const { database } of readSnapshot(folder, name, cutter)) databases.add(database)
-  if (cutter.libraries.length > 0) onEvent({ kind: 'warning', text: `${name} also has ${cutter.libraries.length} function libraries. Only keys are restored: load those with FUNCTION LOAD.` })
-  return [...databases]
+  const batches = readSnapshot(folder, name, cutter)
+  await batches.next()
+  await batches.return(undefined)
+  return cutter.libraries.map((code) => {
+    const libraryName = libraryNameOf(code)
+    if (libraryName === undefined) throw unreadable(name, 'it has a function library without a name')
+    return [libraryName, code]
+  })
 }
 
 /** @throws TribRefusal */

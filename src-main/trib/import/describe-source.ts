@@ -1,5 +1,8 @@
+import { announceLibraries } from '../carry-libraries.ts'
+import type { ClusterView } from '../cluster-view.ts'
 import { databaseSizes } from '../databases.ts'
 import type { TribListener } from '../event.ts'
+import { librariesToCarry } from '../function-libraries.ts'
 import type { SourcePlace } from '../plan/step.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
@@ -16,15 +19,17 @@ export async function warnOfSource(node: TribNode, onEvent: TribListener): Promi
 
 interface SourceLook {
   readonly sourceAccess?: TribAccess | undefined
+  readonly replace?: boolean | undefined
   readonly isDryRun?: boolean | undefined
   readonly onEvent: TribListener
 }
 
-/** Refuses a node of a cluster as the source. A dry run also says what the source has. @throws TribRefusal, ConnectFailure */
-export async function lookAtSource(place: SourcePlace, { sourceAccess, isDryRun, onEvent }: SourceLook): Promise<void> {
+/** Refuses a node of a cluster as the source, and says what becomes of its function libraries. A dry run also says what the source has. @throws TribRefusal, ConnectFailure */
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, isDryRun, onEvent }: SourceLook): Promise<void> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
+    await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
     if (isDryRun !== true) return
     onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
     await warnOfSource(node, onEvent)

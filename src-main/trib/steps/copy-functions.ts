@@ -1,9 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { librariesOf, notIn } from '../function-libraries.ts'
+import { librariesOf, loadLibrary, notIn } from '../function-libraries.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { CopyFunctionsStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverWords } from '../server-words.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /**
@@ -43,7 +42,7 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
 }
 
 async function load(node: TribNode, name: Bytes, code: Bytes): Promise<void> {
-  const reply = await node.send(['FUNCTION', 'LOAD', code])
-  if (reply.type !== 'error') return
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] New node ${node.name} cannot take the cluster's function library ${name}: ${serverWords(reply.message)}`, '      Give the node the version of the others, or delete the library (FUNCTION DELETE) if nobody calls it.'])
+  const refusal = await loadLibrary(node, code)
+  if (refusal === undefined) return
+  throw new TribRefusal('COMMAND_FAILED', [`[ERR] New node ${node.name} cannot take the cluster's function library ${name}: ${refusal}`, '      Give the node the version of the others, or delete the library (FUNCTION DELETE) if nobody calls it.'])
 }

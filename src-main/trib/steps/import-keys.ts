@@ -1,6 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { keyText } from '../transcript/key-text.ts'
+import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
+import { librariesToCarry } from '../function-libraries.ts'
 import { BringBack } from '../import/bring-back.ts'
 import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
@@ -31,6 +33,9 @@ export const importKeys: StepSpec<ImportKeysStep> = {
         context.touch(owners.slots)
       }
       moved = step.movedKeysPath === undefined ? undefined : MovedKeys.open(step.movedKeysPath)
+      // That the source hides its libraries was said when the import was planned.
+      const libraries = await librariesToCarry(source, () => undefined)
+      await carryLibraries(libraries, await presentPrimaries(context), { ...context, replace: step.replace || context.settings.replace })
       await new ImportRun(source, step, context, owners, moved).all()
     } finally {
       moved?.close()
@@ -47,6 +52,8 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     try {
       if (step.replace) context.onEvent({ kind: 'warning', text: 'What --replace has overwritten in the cluster does not come back.' })
       await new BringBack(source, step, await SlotOwners.of(context), context).all(step.movedKeysPath)
+      const libraries = await librariesToCarry(source, () => undefined)
+      if (libraries.size > 0) context.onEvent({ kind: 'warning', text: `Function libraries that were copied stay in the cluster: ${[...libraries.keys()].join(', ')}` })
       removeMovedKeys(step.movedKeysPath)
     } finally {
       source.close()

@@ -4,7 +4,7 @@ import { CopyRecord, removeCopyRecord } from '../import/live/copy-record.ts'
 import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
 import { LiveSource } from '../import/live/live-source.ts'
-import { switchedLines } from '../import/live/live-words.ts'
+import { switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
 import { byServer, restoreSettings } from '../import/live/source-lock.ts'
 import { SwitchOverCue } from '../import/live/switch-over-cue.ts'
 import { TakeBack } from '../import/live/take-back.ts'
@@ -23,7 +23,7 @@ export const importLive: StepSpec<ImportLiveStep> = {
     const cue = new SwitchOverCue(context.askSwitchOver)
     const record = await CopyRecord.open(step.recordPath)
     try {
-      let end: { heldMs: number | undefined; isLocked: boolean } = { heldMs: undefined, isLocked: record.oldSettings.length > 0 }
+      let end: SwitchedEnd = { heldMs: undefined, isLocked: record.oldSettings.length > 0 }
       if (!record.isSwitched) {
         await openAgain(record, accessOf(context), context)
         end = await follow(step, context, record, cue)
@@ -68,7 +68,7 @@ async function follow(
   context: StepContext,
   record: CopyRecord,
   cue: SwitchOverCue,
-): Promise<{ heldMs: number; isLocked: boolean }> {
+): Promise<SwitchedEnd> {
   const source = await LiveSource.open(step.source, accessOf(context), context)
   try {
     return await (await LiveImport.of(step, context, source, record)).run(cue)

@@ -2,17 +2,22 @@ import { existsSync } from 'node:fs'
 import { filesToRestore } from '../backup/files-to-restore.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
+import { librariesToRestore } from '../backup/library-file.ts'
+import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 
 /** Writes the keys of a backup to the owners of their slots. If it is repeated, it begins again with the first key. */
 export const restoreKeys: StepSpec<RestoreKeysStep> = {
   async perform(step, context) {
-    const { onEvent, signal, meter, asideFolder } = context
-    // Files that are left out were named when the restore was planned.
+    const { onEvent, signal, meter } = context
+    const asideFolder = context.asideFolder && unusedFolder(context.asideFolder)
+    // What is left out of the folder was named when the restore was planned.
     const files = filesToRestore(step, () => undefined)
+    const libraries = await librariesToRestore(step.folder, files, () => undefined)
+    await carryLibraries(libraries, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder })
     meter.expect(0, step.keyCount)
-    const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, asideFolder: asideFolder && unusedFolder(asideFolder) })
+    const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, asideFolder })
     await restorer.restoreFiles(step.folder, files)
   },
   async undo(_step, { onEvent }) {

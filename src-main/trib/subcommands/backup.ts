@@ -1,12 +1,14 @@
 import { countSlots } from '../../explorer/cluster-nodes-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotSignature } from '../agreement.ts'
-import { BackupFolder, keyFileName, UNFINISHED } from '../backup/backup-folder.ts'
+import { BackupFolder, keyFileName, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'
+import { firstOfEach, libraryLines, type NamedCode } from '../backup/library-file.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import { loadCluster, type ClusterView } from '../cluster-view.ts'
 import { databaseSizes, inEachDatabase, keyCountOf } from '../databases.ts'
 import type { TribListener } from '../event.ts'
+import { librariesToCarry } from '../function-libraries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
@@ -48,6 +50,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
       return { keyCount: 0 }
     }
     folder = new BackupFolder(request.folder)
+    await keepLibraries(view, folder, onEvent)
     const keyCount = await keepKeys(view, folder, request)
     await refuseIncomplete(view)
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
@@ -73,6 +76,14 @@ async function* metered(batches: AsyncIterable<readonly StoredKey[]>, meter: Mov
     yield keys
     meter?.keysMoved(keys.length)
   }
+}
+
+async function keepLibraries(view: ClusterView, folder: BackupFolder, onEvent: TribListener): Promise<void> {
+  const found: NamedCode[] = []
+  for (const { node, myself } of view.loaded) if (myself.role !== 'replica') found.push(...(await librariesToCarry(node, onEvent)))
+  if (found.length === 0) return
+  folder.writeLibraries(libraryLines(found))
+  onEvent({ kind: 'note', text: `Function libraries written to '${LIBRARY_FILE}': ${[...firstOfEach(found, onEvent).keys()].join(', ')}` })
 }
 
 async function keepKeys(view: ClusterView, folder: BackupFolder, { onEvent, signal, throttle }: BackupRequest): Promise<number> {

@@ -2,8 +2,9 @@ import { resolve } from 'node:path'
 import { filesToRestore } from '../backup/files-to-restore.ts'
 import { expiredWords } from '../backup/key-files.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
+import { librariesToRestore } from '../backup/library-file.ts'
 import { RestoreSurvey } from '../backup/restore-survey.ts'
-import { checkSnapshot } from '../backup/snapshot-backup.ts'
+import { announceLibraries } from '../carry-libraries.ts'
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -32,12 +33,12 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     const { findings } = reportCheck(view, request)
     if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
-    for (const { name, database } of files) if (database === 'snapshot') await checkSnapshot(request.folder, name, onEvent)
     const survey = await RestoreSurvey.of(files, new KeyOwners(view.loaded), request)
     announce(survey, request)
+    const replacedLibraries = await announceLibraries(await librariesToRestore(request.folder, files, onEvent), view, { replace, onEvent })
     // The operation may be resumed from another working folder.
     const step: RestoreKeysStep = { do: 'restore-keys', folder: resolve(request.folder), replace, renewsTtl, isPartial, keyCount: survey.keyCount + survey.endedCount }
-    const question = replace && survey.presentCount > 0 ? `Overwrite ${counted(survey.presentCount, 'key')}? (type 'yes' to accept): ` : undefined
+    const question = replace ? questionOf(survey.presentCount, replacedLibraries) : undefined
     return carryOut(view, { kind: 'restore', steps: [step], question, dryRunWords: dryRunWords(survey, replace) }, request)
   })
 }
@@ -47,6 +48,12 @@ function announce({ keyCount, presentCount, endedCount }: RestoreSurvey, { repla
   if (isDryRun !== true) return
   if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount) })
   onEvent({ kind: 'key-count', keyCount })
+}
+
+/** Undefined if nothing would be overwritten. */
+function questionOf(keyCount: number, libraries: readonly string[]): string | undefined {
+  const things = [...(keyCount === 0 ? [] : [counted(keyCount, 'key')]), ...libraries.map((name) => `function library ${name}`)]
+  return things.length === 0 ? undefined : `Overwrite ${things.join(', ')}? (type 'yes' to accept): `
 }
 
 function dryRunWords({ keyCount, presentCount }: RestoreSurvey, replace: boolean): string {

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { Crc64 } from '../../../src-main/engine/replication/rdb/crc64.ts'
 import { filesToRestore } from '../../../src-main/trib/backup/files-to-restore.ts'
-import { checkSnapshot, readSnapshot } from '../../../src-main/trib/backup/snapshot-backup.ts'
+import { librariesInSnapshot, readSnapshot } from '../../../src-main/trib/backup/snapshot-backup.ts'
 import type { KeyBatch } from '../../../src-main/trib/backup/stored-key.ts'
 import type { TribEvent } from '../../../src-main/trib/event.ts'
 
@@ -43,14 +43,13 @@ it.each([[undefined, 'nodes.json is missing or damaged'], [LAYOUT.slice(0, -2), 
 })
 
 it('a snapshot gives keys in batches by database, with the time they had left when it was made', async () => {
-  save('d.rdb', sealed(`REDIS0010\xfa\x05ctime\x012\xf5\x01f\xfd\x05\0\0\0\0\x01k\x01v\xfe\x03${'\0\x01n\x01v'.repeat(1000)}\xff`))
+  save('d.rdb', sealed(`REDIS0010\xfa\x05ctime\x012\xf5\x0f#!lua name=lib\n\xfd\x05\0\0\0\0\x01k\x01v\xfe\x03${'\0\x01n\x01v'.repeat(1000)}\xff`))
   const batches: KeyBatch[] = await Readable.from(readSnapshot(folder, 'd.rdb')).toArray()
   expect(batches.map(({ database, keys }) => [database, keys.length, keys[0]!.ttlMs, keys[0]!.endsAtMs])).toEqual([[0, 1, 3000, 5000], [3, 500, 0, undefined], [3, 500, 0, undefined]])
-  expect(await checkSnapshot(folder, 'd.rdb', (event) => events.push(event))).toEqual([0, 3])
-  expect(events).toEqual([{ kind: 'step', text: 'Checking d.rdb' }, { kind: 'warning', text: expect.stringContaining('d.rdb also has 1 function libraries') }])
+  expect(await librariesInSnapshot(folder, 'd.rdb')).toEqual([['lib', '#!lua name=lib\n']])
 })
 
 it('a snapshot that is damaged is refused by name', async () => {
   save('d.rdb', sealed('REDIS0010\0\x01k\x01v\xff').replace('v', 'w'))
-  await expect(checkSnapshot(folder, 'd.rdb', () => undefined)).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('d.rdb cannot be read: Wrong RDB checksum') })
+  await expect(Readable.from(readSnapshot(folder, 'd.rdb')).toArray()).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('d.rdb cannot be read: Wrong RDB checksum') })
 })

@@ -17,6 +17,7 @@ type Line =
   | readonly ['sent' | 'gone', ...keys: string[]]
   | readonly ['copied', ...keysAndMarks: string[]]
   | readonly ['lock', OldSetting]
+  | readonly ['library', mark: string]
   | readonly ['open']
   | readonly ['switched']
 
@@ -34,6 +35,8 @@ export class CopyRecord {
   readonly path: string
   /** Keys that were sent, and of which nobody knows whether they have arrived. */
   readonly unsure = new Set<Bytes>()
+  /** The function libraries that this import has loaded, each as its name and a digest of its code. */
+  readonly libraries = new Set<string>()
   /** Settings of the source as they were, in the order in which they were changed. */
   oldSettings: OldSetting[] = []
   /** Everything is in the cluster, and the source takes no more writes. */
@@ -91,6 +94,11 @@ export class CopyRecord {
     this.append(['gone', ...keys.map(base64)], keys.length)
   }
 
+  loading(libraryMark: string): void {
+    this.libraries.add(libraryMark)
+    this.append(['library', libraryMark])
+  }
+
   /** On disk when this returns, which must be before the setting is changed. */
   locking(setting: OldSetting): void {
     this.oldSettings.push(setting)
@@ -129,6 +137,7 @@ export class CopyRecord {
       return
     }
     if (line[0] === 'lock') this.oldSettings.push(line[1])
+    else if (line[0] === 'library') this.libraries.add(line[1])
     else if (line[0] === 'open') [this.oldSettings, this.isSwitched] = [[], false]
     else if (line[0] === 'switched') this.isSwitched = true
     else this.readKeys(line[0], line.slice(1) as string[])
@@ -149,6 +158,7 @@ export class CopyRecord {
     this.fd = openSync(path, 'w', 0o600)
     this.entryCount = 0
     for (const setting of this.oldSettings) this.append(['lock', setting])
+    for (const mark of this.libraries) this.append(['library', mark])
     if (this.isSwitched) this.append(['switched'])
     const parts: string[] = []
     for (const [key, mark] of this.copies) {

@@ -10,8 +10,9 @@ import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import { FollowMeter } from './follow-meter.ts'
 import { LiveCopier } from './live-copier.ts'
+import { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
-import { takenLines } from './live-words.ts'
+import { takenLines, type SwitchedEnd } from './live-words.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
 import { switchOver, type SwitchOverEnd } from './switch-over.ts'
 import type { SwitchOverCue } from './switch-over-cue.ts'
@@ -38,6 +39,7 @@ export class LiveImport {
   private readonly record: CopyRecord
   private readonly cluster: ClusterSide
   private readonly copier: LiveCopier
+  private readonly libraries: LiveLibraries
   private readonly meter: FollowMeter
   private silentCalls: SilentCalls | undefined
   private needsLook = true
@@ -51,7 +53,9 @@ export class LiveImport {
     this.source = source
     this.record = record
     this.cluster = cluster
-    this.copier = new LiveCopier({ source, cluster, record, context, replace: step.replace || context.settings.replace })
+    const replace = step.replace || context.settings.replace
+    this.copier = new LiveCopier({ source, cluster, record, context, replace })
+    this.libraries = new LiveLibraries(record, context, replace)
     this.meter = new FollowMeter(context.onEvent)
   }
 
@@ -60,7 +64,7 @@ export class LiveImport {
   }
 
   /** @returns how the switch-over went @throws TribRefusal, ConnectFailure */
-  async run(cue: SwitchOverCue): Promise<Extract<SwitchOverEnd, { kind: 'switched' }>> {
+  async run(cue: SwitchOverCue): Promise<SwitchedEnd> {
     await warnOfSource(this.source.node, this.context.onEvent)
     await this.copier.settleUnsure()
     let isFirst = true
@@ -76,7 +80,7 @@ export class LiveImport {
       this.tellTaken()
       if (cue.isGiven && !this.waitsForTaken()) {
         const end = await this.keepingTrack(() => this.trySwitchOver(FIRST_HOLD_MS * 2 ** attempt))
-        if (end?.kind === 'switched') return end
+        if (end?.kind === 'switched') return { ...end, lacksLibraries: !this.libraries.areAllCopied }
         if (++attempt === MOST_ATTEMPTS)
           throw new TribRefusal('MOVE_FAILED', [
             `[ERR] ${this.source.name} could not be switched over. It serves as before.`,
@@ -122,6 +126,7 @@ export class LiveImport {
         text: `The connection to ${this.source.name} was lost. Looking for its primary, to compare all keys again.`,
       })
       this.needsLook = true
+      this.libraries.forgetSource()
       await this.source.reconnect()
       await this.refuseEmptied()
       this.context.onEvent({ kind: 'ok', text: `${this.source.name} is the primary.` })
@@ -169,6 +174,7 @@ export class LiveImport {
     const before = this.silentCalls
     this.silentCalls = await countSilentCalls(this.source.node)
     this.needsLook = before?.swaps !== this.silentCalls?.swaps || (await this.cluster.hasChanged())
+    await this.libraries.follow(this.source.node, 'changed')
     // Keys that the cluster had may be gone there by now.
     return [...this.copier.taken, ...(before?.streams === this.silentCalls?.streams ? [] : this.copier.streams)]
   }
@@ -178,6 +184,7 @@ export class LiveImport {
     const { source, context, copier } = this
     this.silentCalls = await countSilentCalls(source.node)
     await this.cluster.hasChanged()
+    await this.libraries.follow(source.node, 'always')
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })
     if (keyCount > MOST_KEYS)
@@ -202,8 +209,8 @@ export class LiveImport {
   }
 
   private async trySwitchOver(limitMs: number): Promise<SwitchOverEnd> {
-    const { source, cluster, record, copier, context, silentCalls, step } = this
-    const end = await switchOver({ source, cluster, record, copier, context, silentCalls, db: step.source.db }, limitMs)
+    const { source, cluster, record, copier, libraries, context, silentCalls, step } = this
+    const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, db: step.source.db }, limitMs)
     if (end.kind === 'look-again') {
       this.needsLook = true
       context.onEvent({ kind: 'warning', text: `${end.why} Comparing all keys again before the switch-over.` })

@@ -20,22 +20,27 @@ export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   ]
 }
 
-export interface SwitchedFacts {
-  readonly source: string
-  readonly keyCount: number
+export interface SwitchedEnd {
   /** Undefined if an earlier process has done it. */
   readonly heldMs: number | undefined
   /** False if the source's settings can't be changed. */
   readonly isLocked: boolean
+  readonly lacksLibraries?: boolean | undefined
+}
+
+export interface SwitchedFacts extends SwitchedEnd {
+  readonly source: string
+  readonly keyCount: number
   readonly cluster: readonly string[]
   readonly operationId: string
   readonly recordPath: string
 }
 
 /** What has happened, what is to be done now, and how to go back. */
-export function switchedLines({ source, keyCount, heldMs, isLocked, cluster, operationId, recordPath }: SwitchedFacts): string[] {
+export function switchedLines({ source, keyCount, heldMs, isLocked, lacksLibraries = false, cluster, operationId, recordPath }: SwitchedFacts): string[] {
   return [
-    `The cluster has all of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
+    `The cluster has all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
+    ...(lacksLibraries ? ['Function libraries were left out: see the warnings above.'] : []),
     ...(isLocked
       ? ['The old servers answer reads, and refuse writes (NOREPLICAS).']
       : [`${source} still takes writes, as its settings can't be changed. What is written there from now on is not copied.`]),

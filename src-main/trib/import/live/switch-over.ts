@@ -5,6 +5,7 @@ import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import { countLastingKeys, whatIsMissing } from './key-counts.ts'
 import type { LiveCopier } from './live-copier.ts'
+import type { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
 import { byServer, HeldWrites, keepSettings, lockWrites, restoreSettings, writeSettingsOf, type OldSetting } from './source-lock.ts'
@@ -14,6 +15,7 @@ export interface SwitchOverParts {
   readonly cluster: ClusterSide
   readonly record: CopyRecord
   readonly copier: LiveCopier
+  readonly libraries: LiveLibraries
   readonly context: StepContext
   readonly db: number
   /** As they were when all keys were last compared with them. */
@@ -78,7 +80,7 @@ async function rememberSettings(servers: readonly TribNode[], record: CopyRecord
 
 /** @returns why the switch-over can't go on; undefined if the cluster has everything */
 async function copyLast(
-  { source, cluster, record, copier, db, silentCalls }: SwitchOverParts,
+  { source, cluster, record, copier, libraries, db, silentCalls }: SwitchOverParts,
   held: HeldWrites,
   limitMs: number,
 ): Promise<SwitchOverEnd | undefined> {
@@ -95,6 +97,7 @@ async function copyLast(
     await copier.copy([...new Set([...keys, ...silent])], { isTold: true })
     silent = []
   }
+  await libraries.follow(source.node, 'always')
   const [inSource, ...counts] = await Promise.all([
     countLastingKeys(source.node, db),
     ...(await cluster.nodes()).map((owner) => countLastingKeys(owner, 0)),

@@ -5,6 +5,7 @@ import { sealsAt, takeBackCopies, type CopyOutcome } from '../../safe-deletion.t
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { SourceAccess } from './find-source.ts'
+import { LiveLibraries } from './live-libraries.ts'
 import { LiveSource } from './live-source.ts'
 import { counted } from '../../transcript/counted.ts'
 import { namesOf } from './live-words.ts'
@@ -37,6 +38,7 @@ export class TakeBack {
       const stayed: Bytes[] = []
       const keys = [...record.keys()]
       for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
+      await new LiveLibraries(record, context, step.replace).takeBack(source.node)
       const sizes = await Promise.all((await cluster.nodes()).map((node) => node.databaseSize()))
       this.tell(
         source.name,

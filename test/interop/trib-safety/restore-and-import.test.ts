@@ -1,0 +1,204 @@
+import { copyFileSync, mkdtempSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { freePorts } from '../../support/free-ports.ts'
+import { builtSlotscope, type Finished, isMissing, run } from '../../support/program.ts'
+import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { ImportProcess } from '../live-import/import-process.ts'
+import { TribCluster } from '../trib-cluster.ts'
+
+const WHAT = 'restores and imports on the newest servers'
+const said = ({ stdout, stderr }: Finished): string => stdout + stderr
+const library = (name: string, result: number): string => `#!lua name=${name}\nredis.register_function('${name}', function() return ${result} end)`
+
+async function startServer(kind: ServerKind): Promise<TestNode> {
+  const [port] = await freePorts(1)
+  return startNode(kind, port!, ['--save', ''])
+}
+
+async function sendAll(node: TestNode, ...commands: readonly string[]): Promise<void> {
+  for (const command of commands) await node.call(...command.split(' '))
+}
+
+describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) => isKindMissing(kind, WHAT)))('a cluster of Redis 8.8', () => {
+  let cluster: TribCluster
+  let source: TestNode
+  /** Serves `b`, and all keys with that tag. */
+  let owner: TestNode
+
+  beforeAll(async () => {
+    ;[cluster, source] = await Promise.all([TribCluster.start('redis-8.8', { primaries: 2 }), startServer('redis-8.8')])
+    owner = cluster.nodes[0]!
+  })
+  afterAll(() => Promise.all([cluster.stop(), source.stop()]))
+  beforeEach(() => empty(source, ...cluster.nodes))
+
+  const empty = (...nodes: readonly TestNode[]): Promise<unknown> => Promise.all(nodes.map((node) => sendAll(node, 'config set min-replicas-to-write 0 maxmemory 0 maxmemory-policy noeviction', 'flushall', 'function flush')))
+  const newFolder = (): string => mkdtempSync(join(cluster.journalFolder, 'backup-'))
+  const from = (): string[] => [cluster.address(0), '--from', `127.0.0.1:${source.port}`]
+  const importLive = (...options: string[]): ImportProcess => new ImportProcess(['import', ...from(), '--live', ...options], cluster.journalFolder)
+  /** What a function returns at each primary; null where there is none. */
+  const results = (name: string): Promise<unknown[]> => Promise.all(cluster.nodes.map((node) => node.call('fcall', name, 0).catch((error: unknown) => (/Function not found/.test(String(error)) ? null : error))))
+  const loadEverywhere = (code: string): Promise<unknown> => Promise.all(cluster.nodes.map((node) => node.call('function', 'load', 'replace', code)))
+
+  async function succeed(...args: string[]): Promise<string> {
+    const ended = await cluster.trib(...args)
+    expect(ended.code, said(ended)).toBe(0)
+    return ended.stdout
+  }
+
+  async function backUp(): Promise<string> {
+    const folder = newFolder()
+    await succeed('backup', cluster.address(0), folder)
+    return folder
+  }
+
+  async function snapshotOf(server: TestNode): Promise<string> {
+    const folder = newFolder()
+    await server.call('save')
+    copyFileSync(join(server.folder, 'dump.rdb'), join(folder, 'dump.rdb'))
+    return folder
+  }
+
+  describe('that is restored with --replace', () => {
+    let folder: string
+    beforeEach(async () => {
+      await owner.call('set', 'b', 'old')
+      folder ??= await backUp()
+      await owner.call('set', 'b', 'newer')
+    })
+
+    it('needs no answer from a script, and has saved what was overwritten', async () => {
+      const output = await succeed('restore', cluster.address(0), folder, '--replace')
+      expect(await owner.text('get', 'b')).toBe('old')
+      const advice = /1 key overwritten\. To bring the former values back: slotscope trib (.+)/.exec(output)
+      expect(advice, output).not.toBeNull()
+      await succeed(...advice![1]!.split(' '))
+      expect(await owner.text('get', 'b')).toBe('newer')
+    })
+
+    it.skipIf(isMissing('script', 'a question at a terminal')).each([['no', 1, 'newer'], ['yes', 0, 'old']])('asks a person, who says %s', async (answer, code, left) => {
+      const command = `"${process.execPath}" "${builtSlotscope()}" trib restore ${cluster.address(0)} "${folder}" --replace`
+      const asked = await run('script', ['-qec', command, '/dev/null'], { input: `${answer}\n`, env: { XDG_DATA_HOME: cluster.journalFolder } })
+      expect(asked.stdout).toContain("Overwrite 1 key? (type 'yes' to accept): ")
+      expect([asked.code, await owner.text('get', 'b')]).toEqual([code, left])
+    })
+
+    it('is told in a dry run what would be overwritten', async () => {
+      expect(await succeed('restore', cluster.address(0), folder, '--replace', '--dry-run')).toContain('0 keys would be restored where there are none, and 1 would be overwritten.')
+      expect(await owner.text('get', 'b')).toBe('newer')
+    })
+  })
+
+  describe('gets function libraries at every primary', () => {
+    it('from a backup, and not from an earlier one in the same folder', async () => {
+      await loadEverywhere(library('mine', 1))
+      const folder = await backUp()
+      await empty(...cluster.nodes)
+      await succeed('restore', cluster.address(0), folder)
+      expect(await results('mine')).toEqual([1, 1])
+      await empty(...cluster.nodes)
+      await succeed('backup', cluster.address(0), folder)
+      await succeed('restore', cluster.address(0), folder)
+      expect(await results('mine')).toEqual([null, null])
+    })
+
+    it.each([['that copies', ['--copy']], ['that moves', []]])('from an import %s', async (_, options) => {
+      await source.call('function', 'load', library('mine', 1))
+      await succeed('import', ...from(), ...options)
+      expect(await results('mine')).toEqual([1, 1])
+    })
+
+    it('but keeps its own code, unless that is to be replaced, and then saves it', async () => {
+      await source.call('function', 'load', library('mine', 1))
+      await cluster.nodes[1]!.call('function', 'load', library('mine', 2))
+      const warning = `[WARNING] Function library mine is left out: ${cluster.address(1)} has other code`
+      expect(await succeed('import', ...from(), '--dry-run')).toContain(warning)
+      const live = await succeed('import', ...from(), '--live', '--yes')
+      expect([live.includes(warning), live.includes('has all of'), await results('mine')]).toEqual([true, false, [null, 2]])
+      const aside = /are saved in (\S+)/.exec(await succeed('import', ...from(), '--replace'))![1]!
+      expect(await results('mine')).toEqual([1, 1])
+      await succeed('restore', cluster.address(0), aside, '--replace')
+      expect(await results('mine')).toEqual([2, 2])
+    })
+
+    it('from a live import, which follows their changes and takes them back', async () => {
+      for (const name of ['changed', 'deleted']) await source.call('function', 'load', library(name, 1))
+      await loadEverywhere(library('own', 3))
+      const live = importLive()
+      await live.says('now follows')
+      expect(await results('deleted')).toEqual([1, 1])
+      await source.call('function', 'load', 'replace', library('changed', 2))
+      await source.call('function', 'delete', 'deleted')
+      live.answer('yes')
+      expect(await live.end(), live.output).toBe(0)
+      expect([await results('changed'), await results('deleted')]).toEqual([[2, 2], [null, null]])
+      await succeed('rollback', live.operation!)
+      expect([await results('changed'), await results('own')]).toEqual([[null, null], [3, 3]])
+    })
+  })
+
+  describe('is restored from the RDB file of', () => {
+    const STREAM = ['xadd {b}s 1-1 f v', 'xadd {b}s 2-1 f v', 'xgroup create {b}s g 0', 'xreadgroup group g c streams {b}s >', 'xadd {b}s idmp p i * f v']
+    const OF_BOTH = [...STREAM, 'vadd {b}v values 2 1 2 e', 'hsetex {b}h ex 1000 fields 1 f v', 'set {b}t v ex 1000']
+    const NEWEST = ['xnack {b}s g fail ids 1 1-1', `arset {b}a 5 short 1 3.5 ${'long'.repeat(20)}`, 'arinsert {b}i x']
+    const READS = ['xinfo stream {b}s full', 'vemb {b}v e', 'hpexpiretime {b}h fields 1 f', 'get {b}t']
+    const read = (node: TestNode, commands: readonly string[]): Promise<unknown[]> => Promise.all(commands.map((command) => node.call(...command.split(' '))))
+
+    it('8.8, with every type and its functions', async () => {
+      await sendAll(source, ...OF_BOTH, ...NEWEST)
+      await source.call('function', 'load', library('mine', 1))
+      await succeed('restore', cluster.address(0), await snapshotOf(source))
+      const reads = [...READS, 'argetrange {b}a 0 9', 'arnext {b}i']
+      expect(await read(owner, reads)).toEqual(await read(source, reads))
+      expect(await results('mine')).toEqual([1, 1])
+    })
+
+    it('8.6', async () => {
+      const older = await startServer('redis-8.6')
+      onTestFinished(() => older.stop())
+      await sendAll(older, ...OF_BOTH)
+      await succeed('restore', cluster.address(0), await snapshotOf(older))
+      const reads = [...READS.slice(1), 'xrange {b}s - +', 'xpending {b}s g', 'xadd {b}s idmp p i * f v']
+      expect(await read(owner, reads)).toEqual(await read(older, reads))
+    })
+  })
+
+  describe('that follows a stream', () => {
+    const infoOf = (node: TestNode): Promise<unknown> => node.call('xinfo', 'stream', 'b', 'full')
+    const fieldOf = async (node: TestNode, name: string): Promise<unknown> => {
+      const info = (await infoOf(node)) as unknown[]
+      return info[info.indexOf(name) + 1]
+    }
+    // Long and repeated values are compressed in a payload, and numbers as names are encoded.
+    beforeEach(() => sendAll(source, `xadd b 1-1 f ${'v'.repeat(20_000)}`, 'xadd b 2-1 f v', 'xgroup create b 70000 0', 'xreadgroup group 70000 7 streams b >'))
+
+    it.each(['xnack b 70000 fail ids 1 1-1', 'xcfgset b idmp-maxsize 7', 'xidmprecord b p i 2-1'])('has the effect of %s after the switch-over', async (command) => {
+      await sendAll(source, 'xcfgset b idmp-duration 86400', 'xadd b * f v')
+      const live = importLive()
+      await live.says('now follows')
+      await sendAll(source, command.replace('2-1', String(await fieldOf(source, 'last-generated-id'))))
+      live.answer('yes')
+      expect(await live.end(), live.output).toBe(0)
+      expect(await infoOf(owner)).toEqual(await infoOf(source))
+    })
+
+    it("takes a copy whose producer ids have expired for its own, and a client's change for the client's", async () => {
+      await sendAll(source, 'xnack b 70000 fail ids 1 1-1', 'xcfgset b idmp-duration 2')
+      const live = importLive()
+      await live.says('now follows')
+      await sendAll(source, 'xadd b idmp p i * f v')
+      await until('the id is copied', async () => (await fieldOf(owner, 'iids-added')) === 1)
+      await until('it has expired', async () => (await fieldOf(owner, 'iids-tracked')) === 0, 20_000)
+      await sendAll(source, 'xadd b * f v')
+      await until('the next entry is copied', async () => live.output.includes('have changed there') || (await owner.call('xlen', 'b')) === 4)
+      expect(live.output).not.toContain('have changed there')
+      await sendAll(owner, 'xcfgset b idmp-maxsize 7')
+      await sendAll(source, 'xadd b * f v')
+      await live.says('have changed there: b')
+      expect(await fieldOf(owner, 'idmp-maxsize')).toBe(7)
+    })
+  })
+})
