@@ -43,8 +43,8 @@ describe('a node that gives its last slot away', () => {
   it.each([[4, true], [5, false]])('is looked at several times: %i wrong pictures', async (times, mayGo) => {
     const cluster = ModelCluster.start(SLOTS)
     cluster.source.when(/^MULTI/, () => failed('NOPERM this user has no permissions to run the multi command'), Infinity)
-    // Three totals are read before all slots are counted, and two for each count.
-    cluster.source.when(/DBSIZE/, () => 7, 3 + 2 * times)
+    // Five totals are read on the way, and two for each count of all slots.
+    cluster.source.when(/DBSIZE/, () => 7, 5 + 2 * times)
     const outcome = await cluster.move(SLOTS).then(() => 'moved', () => 'refused')
     expect(outcome).toBe(mayGo ? 'moved' : 'refused')
   })
