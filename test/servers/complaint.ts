@@ -16,6 +16,9 @@ export class Complained extends Error {
   }
 }
 
+/** Ends an operation that trib refused with good reason, and before the servers showed any change. */
+export class Refused extends Error {}
+
 export function asComplaint(error: unknown): Complaint {
   if (error instanceof Complained) return error.complaint
   const text = error instanceof Error ? error.message : String(error)

@@ -5,10 +5,12 @@ import { type Cluster, Redis } from 'ioredis'
 import { type ClusterNodeLine, countSlots, parseClusterNodes } from '../../src-main/explorer/cluster-nodes-text.ts'
 import { clusterClient } from '../support/cluster-client.ts'
 import { freePorts } from '../support/free-ports.ts'
+import { commonDatabases, isLoadable, isMixed, reversed, type Versions } from '../support/kind-data.ts'
+import { ownStates } from '../support/own-state.ts'
 import { type Finished, type Running, slotscope, startSlotscope } from '../support/program.ts'
 import { startNode, stopNodes, type TestNode } from '../support/redis-nodes.ts'
-import { clusterDatabases, type ServerKind } from '../support/server-kinds.ts'
-import { Complained } from './complaint.ts'
+import type { ServerKind } from '../support/server-kinds.ts'
+import { Complained, Refused } from './complaint.ts'
 
 /** The servers' own default: a busy machine must make no node look dead, or replicas take over, and lose writes by their nature. */
 const NODE_TIMEOUT_MS = 15_000
@@ -25,9 +27,10 @@ export interface Primary {
   readonly replicas: readonly TestNode[]
 }
 
-/** A cluster of one kind of server, and the spare nodes that come and go, changed by `slotscope trib` alone. */
+/** A cluster of one kind of server or two, and the spare nodes that come and go, changed by `slotscope trib` alone. */
 export class KindCluster {
-  readonly kind: ServerKind
+  /** Where they differ, the first primary is of the one kind, and all that gets data from it of the other. */
+  readonly versions: Versions
   /** Those that belong to the cluster, or have to. */
   readonly members = new Set<TestNode>()
   /** How long `slotscope trib` has worked since this was last set. */
@@ -35,6 +38,7 @@ export class KindCluster {
   /** All there ever were. */
   private readonly started: TestNode[] = []
   private readonly killed = new Set<TestNode>()
+  private readonly standalones = new Set<TestNode>()
   private readonly folder = mkdtempSync(join(tmpdir(), 'slotscope-servers-'))
 
   /** Nothing outlives the process, however it ends. */
@@ -45,16 +49,22 @@ export class KindCluster {
     }
   }
 
-  constructor(kind: ServerKind) {
-    this.kind = kind
+  constructor(versions: Versions) {
+    this.versions = versions
     process.once('exit', this.onExit)
   }
 
-  /** Three primaries, each with a replica. */
+  /** Three primaries; each with a replica, where all are of one kind. */
   async create(): Promise<void> {
-    const nodes = await Promise.all(Array.from({ length: PRIMARIES * 2 }, () => this.startNode()))
-    await this.succeed('create', '--yes', '--wait', '--replicas', '1', ...nodes.map(addressOf))
+    const { from, to } = this.versions
+    const replicas = isMixed(this.versions) ? 0 : 1
+    const nodes = await Promise.all(Array.from({ length: PRIMARIES * (1 + replicas) }, (_, i) => this.startNode(i === 0 ? from : to)))
+    await this.succeed('create', '--yes', '--wait', '--replicas', String(replicas), ...nodes.map(addressOf))
     for (const node of nodes) this.members.add(node)
+  }
+
+  get databases(): number {
+    return commonDatabases(this.versions)
   }
 
   get isCreated(): boolean {
@@ -72,9 +82,9 @@ export class KindCluster {
   }
 
   /** An empty node that belongs to no cluster. */
-  async startNode(): Promise<TestNode> {
+  async startNode(kind: ServerKind = this.versions.to): Promise<TestNode> {
     const [port] = await freePorts(1)
-    const node = await startNode(this.kind, port!, this.nodeArguments())
+    const node = await startNode(kind, port!, this.nodeArguments())
     this.started.push(node)
     return node
   }
@@ -82,8 +92,9 @@ export class KindCluster {
   /** A server without cluster mode, to import from. */
   async startStandalone(): Promise<TestNode> {
     const [port] = await freePorts(1)
-    const node = await startNode(this.kind, port!, ['--save', '', '--appendonly', 'no'])
+    const node = await startNode(this.versions.from, port!, ['--save', '', '--appendonly', 'no'])
     this.started.push(node)
+    this.standalones.add(node)
     return node
   }
 
@@ -95,8 +106,8 @@ export class KindCluster {
   }
 
   /** Starts a killed member anew, where it was. */
-  async revive({ port, folder }: TestNode): Promise<void> {
-    const node = await startNode(this.kind, port, this.nodeArguments(), folder)
+  async revive({ kind, port, folder }: TestNode): Promise<void> {
+    const node = await startNode(kind, port, this.nodeArguments(), folder)
     this.started.push(node)
     this.members.add(node)
   }
@@ -115,13 +126,30 @@ export class KindCluster {
     return startSlotscope(['trib', ...args], { env: this.env })
   }
 
-  /** Gives what it printed. @throws Complained unless it ended with 0 */
+  /** Gives what it printed. @throws Refused, or Complained, unless it ended with 0 */
   async succeed(...args: readonly string[]): Promise<string> {
-    const { code, stdout, stderr } = await this.trib(...args)
-    if (code === 0) return stdout
+    const before = await this.state()
+    const finished = await this.trib(...args)
+    if (finished.code === 0) return finished.stdout
+    throw await this.failure(args, finished, before)
+  }
+
+  /** What each server in cluster mode is, serves and has open, and how many nodes it knows. */
+  async state(): Promise<string> {
+    const nodes = this.servers.filter((node) => isUp(node) && !this.standalones.has(node))
+    const known = await Promise.all(nodes.map(async (node) => /cluster_known_nodes:\d+/.exec(await node.text('cluster', 'info'))?.[0]))
+    return (await ownStates(nodes)).map((state, i) => `${state} ${known[i]!}`).join('\n')
+  }
+
+  /** A refusal only where data would go to a server that can't load it, and all is as before. Keys are looked at when the operation is over. */
+  async failure(args: readonly string[], { code, stdout, stderr }: Finished, stateBefore: string): Promise<Refused | Complained> {
     const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line.trim() !== '').slice(-TOLD_LINES)
     const cause = lines.findLast((line) => line.startsWith('[ERR]')) ?? lines.at(-1) ?? 'said nothing'
-    throw new Complained(`${args[0]!}: ${code === null ? `not done after ${LONGEST_COMMAND_MS / 1000} s` : cause}`, `slotscope trib ${args.join(' ')}\nended with ${String(code)}:\n${lines.join('\n')}`)
+    const detail = `slotscope trib ${args.join(' ')}\nended with ${String(code)}:\n${lines.join('\n')}`
+    const isReasonable = !isLoadable(args[0] === 'rollback' ? reversed(this.versions) : this.versions)
+    if (code !== 1 || !isReasonable || `${stdout}${stderr}`.includes('Verification failed')) return new Complained(`${args[0]!}: ${code === null ? `not done after ${LONGEST_COMMAND_MS / 1000} s` : cause}`, detail)
+    const state = await this.state()
+    return state === stateBefore ? new Refused(`${args[0]!}: ${cause}`) : new Complained(`${args[0]!} refused too late`, `${detail}\nBefore:\n${stateBefore}\nAfter:\n${state}`)
   }
 
   /** All primaries, those with the lowest slots first, as a member sees them. */
@@ -148,10 +176,11 @@ export class KindCluster {
     return parseClusterNodes(await node.text('cluster', 'nodes')).find(({ flags }) => flags.has('myself'))?.primaryId
   }
 
-  /** The first replica that does not hold as many keys as its primary. */
+  /** The first replica that does not hold as many keys as its primary, although it can load them. */
   async replicaDifference(): Promise<string | undefined> {
-    for (const { node, replicas } of await this.primaries()) {
-      const [own, ...others] = await Promise.all([node, ...replicas].map((one) => keyCounts(one, clusterDatabases(this.kind))))
+    for (const { node, replicas: all } of await this.primaries()) {
+      const replicas = all.filter(({ kind }) => isLoadable({ from: node.kind, to: kind }))
+      const [own, ...others] = await Promise.all([node, ...replicas].map((one) => keyCounts(one, this.databases)))
       const late = others.findIndex((counts) => counts !== own)
       if (late !== -1) return `The replica on port ${replicas[late]!.port} holds ${others[late]!} keys, its primary on port ${node.port} ${own!}.`
     }
@@ -182,8 +211,8 @@ export class KindCluster {
   }
 
   private nodeArguments(): string[] {
-    const databases = clusterDatabases(this.kind) > 1 ? ['--cluster-databases', String(clusterDatabases(this.kind))] : []
-    return ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(NODE_TIMEOUT_MS), '--save', '', '--appendonly', 'no', ...databases]
+    const databases = this.databases > 1 ? ['--cluster-databases', String(this.databases)] : []
+    return ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(NODE_TIMEOUT_MS), '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0', ...databases]
   }
 }
 

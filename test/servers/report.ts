@@ -1,29 +1,32 @@
 import { type TextTable, tableLines } from '../../src-main/terminal/tables/text-table.ts'
-import { KIND_NAMES, type ServerKind } from '../support/server-kinds.ts'
-import { logFolder, type Outcome } from './kind-run.ts'
-import type { Operation } from './operation.ts'
+import { isMixed, type Versions, versionsName } from '../support/kind-data.ts'
+import { logFolder, type Outcome, verdictOf } from './kind-run.ts'
 
 const CELL_CHARACTERS = 28
 
-/** A row for each operation, a column for each kind of server; below it what is to be known of each failure. */
-export function reportLines(operations: readonly Operation[], kinds: readonly ServerKind[], outcomes: readonly Outcome[]): string[] {
-  const outcomeOf = (name: string, kind: ServerKind): Outcome | undefined => outcomes.find((outcome) => outcome.operation === name && outcome.kind === kind)
-  const table: TextTable = {
-    head: ['', ...kinds.map((kind) => KIND_NAMES[kind])],
-    rows: operations.map(({ name }) => [name, ...kinds.map((kind) => cellText(outcomeOf(name, kind)))]),
-  }
-  return [...tableLines(table), ...outcomes.flatMap(failureLines)]
+/** A table for clusters of one kind and one for those of two; below them each refusal, what is to be known of each failure, and the sums. */
+export function reportLines(chosen: readonly Versions[], outcomes: readonly Outcome[]): string[] {
+  const tables = [...Map.groupBy(chosen, isMixed).values()].flatMap((rows) => [...tableLines(tableOf(rows, outcomes)), ''])
+  const refusals = outcomes.filter((outcome) => verdictOf(outcome) === 'refused').map(({ versions, operation, refusal }) => `${versionsName(versions)}, ${operation}: ${refusal!}`)
+  const sums = (['works', 'refused', 'failed'] as const).map((verdict) => `${verdict}: ${outcomes.filter((outcome) => verdictOf(outcome) === verdict).length}`)
+  return [...tables, ...refusals, ...outcomes.flatMap(failureLines), '', `${outcomes.length} cells; ${sums.join(', ')}`]
+}
+
+function tableOf(rows: readonly Versions[], outcomes: readonly Outcome[]): TextTable {
+  const names = [...new Set(outcomes.filter(({ versions }) => rows.includes(versions)).map(({ operation }) => operation))]
+  const outcomeOf = (name: string, versions: Versions): Outcome | undefined => outcomes.find((outcome) => outcome.operation === name && outcome.versions === versions)
+  return { head: ['', ...names], rows: rows.map((versions) => [versionsName(versions), ...names.map((name) => cellText(outcomeOf(name, versions)))]) }
 }
 
 function cellText(outcome: Outcome | undefined): string {
   if (outcome === undefined) return 'not there'
   const [first] = outcome.complaints
-  if (first === undefined) return `ok ${outcome.seconds.toFixed(1)} s`
+  if (first === undefined) return `${verdictOf(outcome)} ${outcome.seconds.toFixed(1)} s`
   return first.brief.length <= CELL_CHARACTERS ? first.brief : `${first.brief.slice(0, CELL_CHARACTERS - 1)}…`
 }
 
 function failureLines(outcome: Outcome): string[] {
-  const { kind, operation, complaints } = outcome
+  const { versions, operation, complaints } = outcome
   if (complaints.length === 0) return []
-  return ['', `${KIND_NAMES[kind]}, ${operation} (logs of the servers: ${logFolder(outcome)}):`, ...complaints.map(({ detail }) => detail)]
+  return ['', `${versionsName(versions)}, ${operation} (logs of the servers: ${logFolder(outcome)}):`, ...complaints.map(({ detail }) => detail)]
 }

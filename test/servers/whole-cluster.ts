@@ -59,7 +59,7 @@ function shapeText(lines: readonly ClusterNodeLine[]): string {
   return lines.map(({ nodeId, role, primaryId, slotRanges }) => [nodeId, role, primaryId, ...slotRanges.map((range) => range.join('-'))].join(' ')).sort().join('\n')
 }
 
-async function verdictOfOwnTool({ kind, seed }: KindCluster): Promise<Complaint | undefined> {
+async function verdictOfOwnTool({ versions: { from: kind }, seed }: KindCluster): Promise<Complaint | undefined> {
   const { code, stdout, stderr } = await run(cliProgram(kind), ['--cluster', 'check', seed])
   const isContent = code === 0 && stdout.includes('[OK] All nodes agree') && stdout.includes(`[OK] All ${SLOT_COUNT} slots covered`) && !/\[(WARNING|ERR)\]/.test(stdout)
   return isContent ? undefined : { brief: 'its own tool complains', detail: `${cliProgram(kind)} --cluster check ${seed} ended with ${String(code)}:\n${stdout}${stderr}` }

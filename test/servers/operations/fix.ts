@@ -20,16 +20,20 @@ export const fix: Operation = {
 }
 
 /** Of the first slots of a primary, those with the most keys first. */
-async function fullestSlots({ node, slotRanges }: Primary): Promise<number[]> {
+export async function fullestSlots({ node, slotRanges }: Primary): Promise<number[]> {
   const first = slotRanges[0]![0]
   const slots = Array.from({ length: LOOKED_AT_SLOTS }, (_, i) => first + i)
   const counts = await Promise.all(slots.map(async (slot) => ({ slot, count: Number(await node.text('cluster', 'countkeysinslot', slot)) })))
   return counts.sort((a, b) => b.count - a.count).map(({ slot }) => slot)
 }
 
-async function leaveHalfMoved(slot: number, source: Primary, target: Primary): Promise<void> {
+export async function openSlot(slot: number, source: Primary, target: Primary): Promise<void> {
   await target.node.call('cluster', 'setslot', slot, 'importing', source.id)
   await source.node.call('cluster', 'setslot', slot, 'migrating', target.id)
+}
+
+export async function leaveHalfMoved(slot: number, source: Primary, target: Primary): Promise<void> {
+  await openSlot(slot, source, target)
   const keys = (await source.node.call('cluster', 'getkeysinslot', slot, 10_000)) as string[]
   const moved = keys.filter((key) => /^[\x21-\x7e]+$/.test(key)).slice(0, Math.ceil(keys.length / 2))
   if (moved.length === 0) throw new Complained('no key to move by hand', `Slot ${slot} on port ${source.node.port} has ${keys.length} keys, none of them in ASCII.`)

@@ -1,31 +1,43 @@
 import { until } from '../../support/until.ts'
-import { Complained } from '../complaint.ts'
+import { Complained, Refused } from '../complaint.ts'
 import type { KindCluster, Primary } from '../kind-cluster.ts'
 import type { Operation } from '../operation.ts'
 
 const MOVED_SLOTS = 600
 /** So slow that it can be interrupted. */
-const SLOWLY = ['--throttle', '600']
+const SLOWLY = ['--throttle', '400']
 const LONGEST_WAIT_MS = 30_000
 const TOLD_CHARACTERS = 3000
 
-/** Ctrl-C, resumed, and then killed: once taken back, and once finished. */
+/** Ctrl-C, resumed, and then killed: once taken back, and once finished. What can't be taken back is finished. */
 export const interruptedTwice: Operation = {
   name: 'interrupted twice',
   async run(cluster) {
     const before = await ownership(cluster)
-    await cluster.succeed('rollback', (await interruptTwice(cluster)).operation)
+    const first = await interruptTwice(cluster)
+    await cluster.succeed('rollback', first.operation).catch(async (error: unknown) => {
+      if (error instanceof Refused) await finish(cluster, first)
+      throw error
+    })
     const after = await ownership(cluster)
     if (after !== before) throw new Complained('rollback left slots elsewhere', `Before:\n${before}\nAfter the rollback:\n${after}`)
-    const { operation, target } = await interruptTwice(cluster)
-    await cluster.succeed('resume', operation)
-    const moved = (await slotCountOf(cluster, target.id)) - target.slotCount
-    if (moved !== MOVED_SLOTS) throw new Complained(`resume ended with ${moved} of ${MOVED_SLOTS} slots moved`)
+    await finish(cluster, await interruptTwice(cluster))
   },
 }
 
-/** Gives the operation's name, and its target as it was before. */
-async function interruptTwice(cluster: KindCluster): Promise<{ readonly operation: string; readonly target: Primary }> {
+interface Interrupted {
+  readonly operation: string
+  /** As it was before. */
+  readonly target: Primary
+}
+
+async function finish(cluster: KindCluster, { operation, target }: Interrupted): Promise<void> {
+  await cluster.succeed('resume', operation)
+  const moved = (await slotCountOf(cluster, target.id)) - target.slotCount
+  if (moved !== MOVED_SLOTS) throw new Complained(`resume ended with ${moved} of ${MOVED_SLOTS} slots moved`)
+}
+
+async function interruptTwice(cluster: KindCluster): Promise<Interrupted> {
   const [source, target] = (await cluster.primaries()) as [Primary, Primary]
   const printed = await interrupt(cluster, 'SIGINT', target, ['reshard', '--from', source.id, '--to', target.id, '--slots', String(MOVED_SLOTS), '--yes', ...SLOWLY, cluster.seed])
   const operation = /trib resume (\S+)/.exec(printed)?.[1]
@@ -37,6 +49,7 @@ async function interruptTwice(cluster: KindCluster): Promise<{ readonly operatio
 /** As soon as some slots have moved. Gives what it printed until its end. */
 async function interrupt(cluster: KindCluster, signal: 'SIGINT' | 'SIGKILL', target: Primary, args: readonly string[]): Promise<string> {
   const before = await slotCountOf(cluster, target.id)
+  const state = await cluster.state()
   const running = cluster.begin(...args)
   let code: number | null
   try {
@@ -45,6 +58,7 @@ async function interrupt(cluster: KindCluster, signal: 'SIGINT' | 'SIGKILL', tar
     code = await running.stop(signal)
   }
   const isInterrupted = signal === 'SIGKILL' ? code === null : code !== 0 && running.output().includes('Stopped at a safe point')
+  if (!isInterrupted && code === 1 && args[0] === 'reshard') throw await cluster.failure(args, { code, stdout: running.output(), stderr: '' }, state)
   if (!isInterrupted) throw new Complained(`${args[0]!} ended before ${signal}`, `slotscope trib ${args.join(' ')}\nended with ${String(code)}:\n${running.output().slice(-TOLD_CHARACTERS)}`)
   return running.output()
 }

@@ -1,6 +1,9 @@
 import { Complained } from '../complaint.ts'
+import { OWN_LIBRARY } from '../kept-keys.ts'
 import { addressOf, type KindCluster } from '../kind-cluster.ts'
 import type { Operation } from '../operation.ts'
+import { isMixed } from '../../support/kind-data.ts'
+import { missingLibraries } from '../../support/people-data/libraries.ts'
 import type { TestNode } from '../../support/redis-nodes.ts'
 import { until } from '../../support/until.ts'
 import { smallest } from './choice.ts'
@@ -13,7 +16,8 @@ export const create: Operation = {
   async run(cluster) {
     if (!cluster.isCreated) await cluster.create()
     const shape = (await cluster.primaries()).map(({ slotCount, replicas }) => `${slotCount} slots and ${replicas.length} replica`).join(', ')
-    if (shape !== '5461 slots and 1 replica, 5462 slots and 1 replica, 5461 slots and 1 replica') throw new Complained('slots or replicas uneven', `The primaries have ${shape}.`)
+    const even = [5461, 5462, 5461].map((count) => `${count} slots and ${isMixed(cluster.versions) ? 0 : 1} replica`).join(', ')
+    if (shape !== even) throw new Complained('slots or replicas uneven', `The primaries have ${shape}.`)
   },
 }
 
@@ -26,6 +30,7 @@ export const add: Operation = {
     const id = await primary.text('cluster', 'myid')
     await join(cluster, replica, '--slave', '--master-id', id)
     await until('the added replica follows the added primary', async () => (await cluster.primaryIdOf(replica)) === id)
+    if ((await missingLibraries(primary, [OWN_LIBRARY])).length > 0) throw new Complained('the new primary lacks functions')
   },
 }
 

@@ -29,13 +29,23 @@ export const reshard: Operation = {
       await sleep(AFTERWARDS_MS)
     } finally {
       for (const worker of workers) worker.stop()
+      await working
+      await dismiss(cluster, workers)
     }
-    await working
+    const gained = (await cluster.primaries()).find(({ id }) => id === target.id)!.slotCount - target.slotCount
+    if (gained !== MOVED_SLOTS) throw new Complained(`${gained} of ${MOVED_SLOTS} slots moved`)
+  },
+}
+
+/** Nothing has gone wrong for them, whether slots have moved or not. Takes their keys away. */
+async function dismiss(cluster: KindCluster, workers: readonly SlotWorker[]): Promise<void> {
+  try {
     const failures = workers.flatMap((worker) => worker.failures)
     if (failures.length > 0) throw new Complained(`${failures.length} operations of clients failed`, failures.slice(0, 10).join('\n'))
     await expectKeyCount(cluster, workers.reduce((sum, { living }) => sum + living, 0))
-    for (const worker of workers) await worker.clear()
-  },
+  } finally {
+    await Promise.all(workers.map((worker) => worker.clear()))
+  }
 }
 
 /** Those of the workers, at all primaries. */

@@ -12,7 +12,11 @@ export type Reply = Buffer | string | number | null | readonly Reply[]
 /** A node's own business, what differs with the time of asking, and what Redis 7.0 does not tell its replicas when a group reads. */
 const VOLATILE = new Set(['radix-tree-keys', 'radix-tree-nodes', 'seen-time', 'active-time', 'entries-read', 'lag'])
 
-/** The command that reads a whole value of a type. */
+/** What newer servers add when they tell of a stream, and say of one that an older server made. */
+const UNUSED = new Set(['max-deleted-entry-id=0-0', 'nacked-count=0', 'idmp-duration=100', 'idmp-maxsize=100', 'pids-tracked=0', 'iids-tracked=0', 'iids-added=0', 'iids-duplicates=0'])
+const MOST_VECTORS = 1_000_000
+
+/** The command that reads a whole value of a type; of a vector set, its elements. */
 export function readCommand(type: string, name: Buffer): readonly (string | Buffer)[] {
   switch (type) {
     case 'string': return ['GET', name]
@@ -21,6 +25,8 @@ export function readCommand(type: string, name: Buffer): readonly (string | Buff
     case 'zset': return ['ZRANGE', name, '0', '-1', 'WITHSCORES']
     case 'hash': return ['HGETALL', name]
     case 'stream': return ['XINFO', 'STREAM', name, 'FULL', 'COUNT', '0']
+    case 'array': return ['ARSCAN', name, '0', String(Number.MAX_SAFE_INTEGER)]
+    case 'vectorset': return ['VRANDMEMBER', name, String(MOST_VECTORS)]
     default: throw new Error(`No reader for values of type ${type}.`)
   }
 }
@@ -35,11 +41,18 @@ function canonical(type: string, value: Reply, fieldExpiries: readonly Reply[]):
   // RESP3 gives members with their scores in pairs.
   const flat = type === 'zset' ? (value as readonly Reply[]).flat() : (value as readonly Reply[])
   const items = flat.map((item) => textOf(item))
-  if (type === 'set') return items.sort().join('\n')
+  if (type === 'set' || type === 'vectorset') return items.sort().join('\n')
   if (type === 'hash') return pairs(items).map((pair, i) => `${pair} ${textOf(fieldExpiries[i] ?? -1)}`).sort().join('\n')
   if (type === 'zset') return items.map((item, i) => (i % 2 === 1 ? scoreText(item) : item)).join('\n')
-  if (type === 'stream') return pairs(items).filter((_, i) => !VOLATILE.has(items[2 * i]!)).join('\n')
+  if (type === 'stream') return streamText(items)
   return items.join('\n')
+}
+
+/** Without what follows from its entries, so that a stream is the same at a server that tells more of it. */
+function streamText(items: readonly string[]): string {
+  const field = (name: string): string => items[items.indexOf(name) + 1]!
+  const implied = [`entries-added=${field('length')}`, `recorded-first-entry-id=${/\d+-\d+/.exec(field('entries'))?.[0] ?? '0-0'}`]
+  return pairs(items).filter((pair, i) => !VOLATILE.has(items[2 * i]!) && !UNUSED.has(pair) && !implied.includes(pair)).join('\n')
 }
 
 /** Servers since 7.2 write a score as short as can be, others with 17 digits; and two may reckon a distance on the globe with other last digits. */
@@ -58,5 +71,9 @@ function textOf(reply: Reply): string {
   if (!Array.isArray(reply)) return String(reply)
   const items = (reply as readonly Reply[]).map(textOf)
   const isMap = items.some((item, i) => i % 2 === 0 && VOLATILE.has(item))
-  return `[${(isMap ? items.filter((_, i) => !VOLATILE.has(items[i - (i % 2)]!)) : items).join(' ')}]`
+  return `[${(isMap ? items.filter((_, i) => isTelling(items[i - (i % 2)]!, items[i - (i % 2) + 1]!)) : items).join(' ')}]`
+}
+
+function isTelling(field: string, value: string): boolean {
+  return !VOLATILE.has(field) && !UNUSED.has(`${field}=${value}`)
 }

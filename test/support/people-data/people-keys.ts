@@ -1,5 +1,7 @@
 import { keySlot } from '../../../src-main/engine/key-slot.ts'
 import type { Seeded } from '../../fuzz/seeded.ts'
+import type { NewType } from '../kind-data.ts'
+import { drawNewValue } from './new-values.ts'
 import { drawValue, PHRASES, randomBytes, type Words } from './people-values.ts'
 import { tagOfSlot } from './slot-tags.ts'
 
@@ -18,6 +20,8 @@ export interface PeopleOptions {
   readonly databases: number
   /** Redis 7.4 and Valkey 9 let single fields of a hash expire. */
   readonly hasFieldExpiry: boolean
+  /** What only the newest servers have; none unless named. */
+  readonly newTypes?: readonly NewType[]
   /** Expiry times count from here. */
   readonly nowMs: number
   /** About how many keys. */
@@ -27,11 +31,12 @@ export interface PeopleOptions {
 const MOST_IN_CROWD = 2500
 /** Some of them are large. */
 const MOST_OF_EVERY_KIND = 250
+const OF_EACH_NEW_TYPE = 12
 
 /** Data as people have it: the same seed and options give the same keys, their expiry times apart, which are drawn from `nowMs` on. */
 export function drawPeopleKeys(random: Seeded, options: PeopleOptions): PeopleKey[] {
   const draws = new Draws(random, options)
-  const keys = [...draws.sessions(Math.round(options.keyCount * 0.3)), ...draws.crowds(Math.round(options.keyCount * 0.5)), ...draws.caches(Math.round(options.keyCount * 0.1)), ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MOST_OF_EVERY_KIND)), ...draws.large()]
+  const keys = [...draws.sessions(Math.round(options.keyCount * 0.3)), ...draws.crowds(Math.round(options.keyCount * 0.5)), ...draws.caches(Math.round(options.keyCount * 0.1)), ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MOST_OF_EVERY_KIND)), ...draws.large(), ...draws.ofNewTypes()]
   // A name drawn twice would be written over, or with another type's command.
   return [...new Map(keys.map((key) => [`${key.database} ${key.name.toString('latin1')}`, key])).values()]
 }
@@ -100,6 +105,14 @@ class Draws {
     const empty = Buffer.from(`{${this.tag()}}:empty`)
     const nameless = Buffer.alloc(0)
     return [...big, this.key(empty, [['SET', empty, '']]), ...(this.random.below(4) === 0 ? [this.key(nameless, [['SET', nameless, 'no name']])] : [])]
+  }
+
+  /** One of each in the first slots, which move first, and some anywhere. */
+  ofNewTypes(): PeopleKey[] {
+    return (this.options.newTypes ?? []).flatMap((type) => Array.from({ length: OF_EACH_NEW_TYPE }, (_, i) => {
+      const name = Buffer.from(`{${i < 2 ? tagOfSlot(this.options.slots[i] ?? 0) : this.tag()}}:${type}:${this.random.hex(8)}`)
+      return this.key(name, [...drawNewValue(this.random, name, type), ...(i % 4 === 3 ? [['PEXPIREAT', name, this.expiry(200_000)]] : [])])
+    }))
   }
 
   private anyName(i: number): Buffer {

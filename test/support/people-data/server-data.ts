@@ -15,6 +15,7 @@ export interface HeldKey {
 const BATCH = 200
 /** HPEXPIRETIME's word for it. */
 const NO_SUCH_FIELD = -2
+const NO_SUCH_KEY = -2
 
 /** What one server holds, in all its databases; seen as it is there, whoever owns the slots. */
 export class ServerData {
@@ -81,20 +82,46 @@ async function scan(connection: Redis): Promise<Buffer[]> {
 }
 
 async function readKeys(connection: Redis, database: number, names: readonly Buffer[]): Promise<HeldKey[]> {
-  const facts = await settled(connection, names.flatMap((name) => [['TYPE', name], ['PEXPIRETIME', name]]))
+  const facts = await readTypesAndExpiries(connection, names)
   const types = names.map((_, i) => (facts[2 * i] instanceof Error ? undefined : String(facts[2 * i])))
   const readable = names.flatMap((name, i) => (types[i] === undefined || types[i] === 'none' ? [] : [{ name, type: types[i], expiry: Number(facts[2 * i + 1]) }]))
   const values = await settled(connection, readable.map(({ name, type }) => readCommand(type, name)))
+  for (const [i, { name, type }] of readable.entries()) values[i] = await completed(connection, name, type, values[i]!)
   const fieldExpiries = await readFieldExpiries(connection, readable.filter(({ type }) => type === 'hash').map(({ name }) => name), values.filter((_, i) => readable[i]!.type === 'hash'))
   const refused = names.flatMap((name, i) => (types[i] === undefined ? [{ name, database, refusal: String(facts[2 * i]), state: undefined }] : []))
   const seen = readable.flatMap(({ name, type, expiry }, i): HeldKey[] => {
     const value = values[i]!
     if (value instanceof Error) return /no such key/i.test(value.message) ? [] : [{ name, database, refusal: value.message, state: undefined }]
     const expiries = fieldExpiries.get(name) ?? []
-    const isOver = value === null || (type !== 'string' && (value as readonly Reply[]).length === 0) || (expiries.length > 0 && expiries.every((one) => one === NO_SUCH_FIELD))
+    const isOver = value === null || expiry === NO_SUCH_KEY || (type !== 'string' && (value as readonly Reply[]).length === 0) || (expiries.length > 0 && expiries.every((one) => one === NO_SUCH_FIELD))
     return isOver ? [] : [{ name, database, refusal: undefined, state: keyState(type, value, expiry < 0 ? undefined : expiry, expiries) }]
   })
   return [...refused, ...seen]
+}
+
+/** Two replies for each key. Before Redis 7.0 a server tells only how long a key has left. */
+async function readTypesAndExpiries(connection: Redis, names: readonly Buffer[]): Promise<(Reply | Error)[]> {
+  const facts = await settled(connection, names.flatMap((name) => [['TYPE', name], ['PEXPIRETIME', name]]))
+  if (!(facts[1] instanceof Error && facts[1].message.includes('unknown command'))) return facts
+  const timed = await settled(connection, names.flatMap((name) => [['TIME'], ['PTTL', name]]))
+  return facts.map((fact, i) => {
+    if (i % 2 === 0) return fact
+    const [seconds, microseconds] = (timed[i - 1] as Buffer[]).map(Number) as [number, number]
+    const leftMs = Number(timed[i])
+    return leftMs < 0 ? leftMs : seconds * 1000 + Math.round(microseconds / 1000) + leftMs
+  })
+}
+
+/** With what no single command tells: the vectors and attributes of a vector set, and where an array goes on. */
+async function completed(connection: Redis, name: Buffer, type: string, value: Reply | Error): Promise<Reply | Error> {
+  if (!Array.isArray(value) || value.length === 0) return value
+  const items = value as readonly Reply[]
+  if (type === 'array') return [...items, ...(await all(connection, [['ARNEXT', name]]))]
+  if (type !== 'vectorset') return value
+  const told = await all(connection, (items as readonly Buffer[]).flatMap((element) => [['VEMB', name, element, 'RAW'], ['VGETATTR', name, element]]))
+  // It has expired meanwhile.
+  if (told.at(-2) === null) return null
+  return items.map((element, i) => [element, told[2 * i]!, told[2 * i + 1]!])
 }
 
 /** By name; empty where the server has no such thing. */
