@@ -1,5 +1,7 @@
 import { Seeded } from '../fuzz/seeded.ts'
-import type { ServerKind } from '../support/server-kinds.ts'
+import { isLoadable, reversed, type Versions } from '../support/kind-data.ts'
+import { isValkey } from '../support/server-kinds.ts'
+import { drawMemoryLimit, drawReplicas, drawStrays, drawVersions, type MemoryLimit, NEWEST_KINDS, type Replicas, type Strays } from './drawn-hazards.ts'
 import { drawOperation, type DrawnOperation } from './drawn-operation.ts'
 
 /** `cut`: all of trib's connections are closed by their nodes; `lost`: the one it has just used. */
@@ -20,12 +22,15 @@ export interface Interruption {
 /** All that a seed decides. */
 export interface Draw {
   readonly seed: number
-  readonly kind: ServerKind
+  readonly versions: Versions
   readonly operation: DrawnOperation
   readonly interruptions: readonly Interruption[]
   /** Index of the first interruption that strikes a rollback; undefined where the operation is to be finished. */
   readonly rollbackFrom: number | undefined
-  readonly hasReplicas: boolean
+  readonly replicas: Replicas
+  readonly memoryLimit: MemoryLimit | undefined
+  readonly strays: Strays | undefined
+  readonly hasLibrary: boolean
   readonly keyCount: number
   readonly writerCount: number
 }
@@ -37,30 +42,45 @@ export function chance(seed: number, question: number): Seeded {
   return new Seeded(Math.imul(seed, 0x9e3779b1) + question)
 }
 
-/** @param kinds the servers to choose from */
-export function drawRun(seed: number, kinds: readonly ServerKind[]): Draw {
-  const kind = chance(seed, 1).pick(kinds)
-  const operation = drawOperation(chance(seed, 2))
+/** What is there before trib begins. */
+type Setting = Pick<Draw, 'versions' | 'operation' | 'replicas' | 'memoryLimit' | 'strays'>
+
+export function drawRun(seed: number): Draw {
+  const setting = drawSetting(seed)
   const random = chance(seed, 3)
-  const hasReplicas = random.below(2) === 0
   const count = random.below(MOST_INTERRUPTIONS + 1)
-  const interruptions = Array.from({ length: count }, () => drawInterruption(random, operation, hasReplicas)).filter((one) => !losesStrays(kind, operation, one))
+  const interruptions = Array.from({ length: count }, () => drawInterruption(random, setting))
   const isRolledBack = count > 0 && random.below(3) === 0
   return {
     seed,
-    kind,
-    operation,
+    ...setting,
+    hasLibrary: chance(seed, 10).below(2) === 0,
     interruptions,
-    rollbackFrom: isRolledBack && interruptions.length > 0 ? 1 + random.below(count) : undefined,
-    hasReplicas,
-    keyCount: random.pick(kind === 'slotscope' ? [500, 1000, 2000] : [500, 2000, 4000, 8000, 12_000]),
-    writerCount: isBlindAfterFailover(kind, operation, interruptions) ? 0 : random.below(4),
+    rollbackFrom: isRolledBack ? 1 + random.below(count) : undefined,
+    keyCount: random.pick(setting.versions.from === 'slotscope' ? [500, 1000, 2000] : [500, 500, 2000, 2000, 4000, 12_000]),
+    writerCount: isBlindAfterFailover(setting, interruptions) ? 0 : random.below(4),
   }
 }
 
-/** Valkey deletes keys of slots that others own when it starts, or takes over: what a repair was to bring back is gone then, whoever repairs. */
-function losesStrays(kind: ServerKind, { name }: DrawnOperation, interruption: Interruption): boolean {
-  return (interruption.kind === 'restart' || interruption.kind === 'failover') && name === 'fix' && kind.startsWith('valkey')
+function drawSetting(seed: number): Setting {
+  const versions = drawVersions(seed, chance(seed, 1))
+  // A repair may bring keys either way.
+  const operation = drawOperation(chance(seed, 2), isLoadable(versions) && isLoadable(reversed(versions)) ? [] : ['fix'])
+  return { versions, operation, replicas: drawReplicas(chance(seed, 7), operation), memoryLimit: drawMemoryLimit(chance(seed, 8), operation), strays: drawStrays(chance(seed, 9), operation, versions) }
+}
+
+/** Not those that cost keys whatever trib does. */
+function isHarmless(kind: InterruptionKind, setting: Setting): boolean {
+  const { operation, replicas, memoryLimit } = setting
+  if (kind === 'full') return memoryLimit === undefined && operation.name !== 'failover'
+  if (kind === 'restart') return !losesStrays(setting) && operation.name !== 'failover'
+  if (kind === 'failover') return !losesStrays(setting) && operation.name !== 'failover' && replicas === 'synced'
+  return true
+}
+
+/** Valkey and the newest Redis delete keys of slots that others own when they start, or take over: what a repair was to bring back is gone then, whoever repairs. */
+function losesStrays({ versions: { from, to }, operation, strays }: Setting): boolean {
+  return (operation.name === 'fix' || strays !== undefined) && [from, to].some((kind) => isValkey(kind) || NEWEST_KINDS.includes(kind))
 }
 
 /**
@@ -68,12 +88,13 @@ function losesStrays(kind: ServerKind, { name }: DrawnOperation, interruption: I
  * that have gone ahead until trib goes on: a client that writes meanwhile makes a second value, and nobody can say which one should live.
  * So does a repair that finds a slot without an owner in the moment of a failover.
  */
-function isBlindAfterFailover(kind: ServerKind, { name }: DrawnOperation, interruptions: readonly Interruption[]): boolean {
-  return interruptions.some((one) => one.kind === 'failover') && (name === 'fix' || !kind.startsWith('valkey'))
+function isBlindAfterFailover({ versions: { from, to }, operation: { name } }: Setting, interruptions: readonly Interruption[]): boolean {
+  return interruptions.some((one) => one.kind === 'failover') && (name === 'fix' || !isValkey(from) || !isValkey(to))
 }
 
-function drawInterruption(random: Seeded, { source, target }: DrawnOperation, hasReplicas: boolean): Interruption {
-  const kind = random.pick(INTERRUPTION_KINDS.filter((one) => one !== 'failover' || hasReplicas))
+function drawInterruption(random: Seeded, setting: Setting): Interruption {
+  const { source, target } = setting.operation
+  const kind = random.pick(INTERRUPTION_KINDS.filter((one) => isHarmless(one, setting)))
   const node = kind === 'full' ? target : kind === 'failover' && target > 2 ? source : random.pick([source, source, target])
   // As often within the first ten commands as between the hundredth and the thousandth.
   const afterCommands = Math.ceil(10 ** (random.below(3000) / 1000))

@@ -1,18 +1,26 @@
+import { commonDatabases, hasFunctions, newestData } from '../support/kind-data.ts'
+import { ownStates } from '../support/own-state.ts'
 import { asExpected, compareKeys, type Difference, keyId, readServers } from '../support/people-data/compare-keys.ts'
 import type { KeyState } from '../support/people-data/key-state.ts'
+import { loadLibrary, missingLibraries } from '../support/people-data/libraries.ts'
 import { drawPeopleKeys, type PeopleKey } from '../support/people-data/people-keys.ts'
+import { randomBytes } from '../support/people-data/people-values.ts'
 import { ServerData } from '../support/people-data/server-data.ts'
-import { clusterDatabases, expiresFields } from '../support/server-kinds.ts'
-import { breakSlots } from './break-slots.ts'
+import { tagOfSlot } from '../support/people-data/slot-tags.ts'
+import type { ServerKind } from '../support/server-kinds.ts'
+import { breakSlots, leaveStrays } from './break-slots.ts'
 import { chance, type Draw } from './draw.ts'
-import { DrawnCluster } from './drawn-cluster.ts'
+import { DrawnCluster, TIGHT_ROOM_BYTES } from './drawn-cluster.ts'
+import type { Hazard } from './refusals.ts'
 import { type TribRun, TribRuns } from './trib-runs.ts'
-import { disagreements, findOpenSlots, type Verdict } from './verdict.ts'
+import { disagreements, findHiddenKeys, findOpenSlots, type Verdict } from './verdict.ts'
+import { verificationComplaints } from './verification-lines.ts'
 import { Writer } from './writer.ts'
 
 export interface DrawnResult extends Verdict {
   readonly draw: Draw
   readonly runs: readonly TribRun[]
+  readonly refusals: readonly Hazard[]
   readonly journals: string
   readonly logs: string
   readonly keyCount: number
@@ -22,6 +30,11 @@ export interface DrawnResult extends Verdict {
 
 /** Of each primary: operations take the lowest slots first. */
 const FIRST_SLOTS = 40
+const BALLAST_VALUE_BYTES = 50_000
+/** Three times what a tight target has room for. */
+const BALLAST_KEYS = (3 * TIGHT_ROOM_BYTES) / BALLAST_VALUE_BYTES
+const BALLAST_SLOTS = 4
+const [OWN_LIBRARY, IMPORTED_LIBRARY] = ['own', 'imported']
 
 /** Carries out what a seed draws, on servers of its own, and looks at what is left. */
 export async function runDrawn(draw: Draw): Promise<DrawnResult> {
@@ -30,16 +43,26 @@ export async function runDrawn(draw: Draw): Promise<DrawnResult> {
   const runs = new TribRuns(draw, cluster)
   const lab = new DataLab(draw, cluster)
   try {
+    await cluster.form()
     await lab.fill()
+    await cluster.limitMemory()
     lab.startWriters()
     const stuck = await runs.toTheEnd()
+    await runs.lift('no room')
+    await runs.lift('unsynced replica')
     const writes = await lab.stopWriters()
     const downs = cluster.downs()
-    const address = cluster.places.addresses[1]!
-    const complaints = [...(stuck === undefined ? [] : [stuck]), ...lab.complaints(), ...(downs.length > 0 ? [] : await disagreements(cluster, address, (one) => runs.check(one)))]
+    const unrest = downs.length > 0 ? [] : [...(await disagreements(draw, cluster, (one) => runs.check(one))), ...(await findHiddenKeys(cluster))]
     const openSlots = await findOpenSlots(cluster)
-    const differences = await lab.differences(runs.isTakenBack || stuck !== undefined)
-    return { draw, runs: runs.runs, journals: runs.journals(), logs: cluster.logs(), keyCount: lab.keyCount, writes, downs, complaints, openSlots, differences, durationMs: performance.now() - startedAt }
+    const isPartial = runs.isTakenBack || stuck !== undefined
+    const differences = await lab.differences(isPartial)
+    const lacking = await lab.lackingLibraries(isPartial)
+    const isLoss = lacking.length > 0 || differences.some(({ kind }) => kind !== 'came back')
+    const complaints = [...(stuck === undefined ? [] : [stuck]), ...runs.complaints, ...verificationComplaints(runs.runs, isLoss), ...lacking, ...lab.complaints(), ...unrest]
+    return { draw, runs: runs.runs, refusals: runs.refusals, journals: runs.journals(), logs: cluster.logs(), keyCount: lab.keyCount, writes, downs, complaints, openSlots, differences, durationMs: performance.now() - startedAt }
+  } catch (error) {
+    const complaints = [`it could not be carried out: ${error instanceof Error ? error.stack! : String(error)}`]
+    return { draw, runs: runs.runs, refusals: runs.refusals, journals: runs.journals(), logs: cluster.logs(), keyCount: lab.keyCount, writes: 0, downs: cluster.downs(), complaints, openSlots: [], differences: [], durationMs: performance.now() - startedAt }
   } finally {
     await lab.close()
     runs.remove()
@@ -65,13 +88,28 @@ class DataLab {
   }
 
   async fill(): Promise<void> {
-    const { operation, seed } = this.draw
-    const keys = this.drawKeys(4)
-    const firsts = operation.slotCounts.map((_, index) => operation.slotCounts.slice(0, index).reduce((sum, count) => sum + count, 0))
-    const ownerOf = (slot: number): number => firsts.findLastIndex((first) => slot >= first)
-    this.expected = await this.seen([0, 1, 2], (servers) => Promise.all(servers.map((server, index) => server.write(keys.filter(({ slot }) => ownerOf(slot) === index)))))
+    const { operation, seed, versions, strays, hasLibrary } = this.draw
+    const ownerOf = (slot: number): number => operation.slotCounts.findLastIndex((_, index) => slot >= this.firstSlotOf(index))
+    const ofSource = [...this.drawKeys(4, versions.from), ...(operation.name === 'import' ? [] : this.ballast(operation.source))]
+    const ofOthers = versions.from === versions.to ? ofSource : this.drawKeys(4, versions.to)
+    this.expected = await this.seen([0, 1, 2], (servers) => Promise.all(servers.map((server, index) => server.write((index === operation.source ? ofSource : ofOthers).filter(({ slot }) => ownerOf(slot) === index)))))
+    if (hasLibrary) await loadLibrary(this.cluster.nodes.slice(0, 3), OWN_LIBRARY)
     if (operation.name === 'fix') await breakSlots(chance(seed, 6), this.cluster, this.slots())
-    if (this.cluster.standalone !== undefined) await this.fillStandalone(keys)
+    if (strays !== undefined) for (const [id, state] of await leaveStrays(chance(seed, 6), this.cluster, strays, this.firstSlotsOf(strays.owner))) this.expected.set(id, state)
+    if (this.cluster.standalone !== undefined) await this.fillStandalone([...ofSource, ...ofOthers])
+  }
+
+  /** At primaries with slots. @param isPartial as for `differences` */
+  async lackingLibraries(isPartial: boolean): Promise<string[]> {
+    const { hasLibrary, operation, versions } = this.draw
+    if (!hasLibrary) return []
+    // A replica has only what its primary could have.
+    const own = operation.name === 'failover' && !hasFunctions(versions.from) ? [] : [OWN_LIBRARY]
+    const names = [...own, ...(operation.name === 'import' && hasFunctions(versions.from) && !isPartial ? [IMPORTED_LIBRARY] : [])]
+    const primaries = await this.cluster.primaries()
+    const states = await ownStates(primaries)
+    const serving = primaries.filter((_, i) => states[i]!.split(' ').length > 2)
+    return (await Promise.all(serving.map(async (node) => (await missingLibraries(node, names)).map((name) => `node ${node.port} lacks the function library ${name}`)))).flat()
   }
 
   startWriters(): void {
@@ -94,7 +132,7 @@ class DataLab {
     const isCopied = this.draw.operation.argv(this.cluster.places).includes('--copy')
     const written = this.writers.flatMap((writer) => [...writer.expected()])
     const { standalone } = this.cluster
-    const holders = await this.primaries()
+    const holders = await this.cluster.primaries()
     const servers = holders.map(({ port }) => this.serverAt(port))
     const source = standalone === undefined ? [] : [new ServerData(standalone.port)]
     try {
@@ -112,15 +150,8 @@ class DataLab {
     await Promise.all(this.writers.map((writer) => writer.stop()))
   }
 
-  private async primaries(): Promise<{ readonly port: number }[]> {
-    const { nodes } = this.cluster
-    const living = nodes.filter((node) => this.cluster.living().includes(node))
-    const roles = await Promise.all(living.map((node) => node.call('role')))
-    return living.filter((_, i) => String((roles[i] as unknown[])[0]) === 'master')
-  }
-
   private serverAt(port: number): ServerData {
-    return new ServerData(port, clusterDatabases(this.draw.kind))
+    return new ServerData(port, commonDatabases(this.draw.versions))
   }
 
   /** What servers hold once something was written to them. */
@@ -137,25 +168,41 @@ class DataLab {
   /** Other names than those of the cluster: whose value counts where both have a key is a question of its own. */
   private async fillStandalone(others: readonly PeopleKey[]): Promise<void> {
     const taken = new Set(others.map(({ name }) => keyId(name)))
-    const keys = this.drawKeys(5).filter(({ name }) => !taken.has(keyId(name))).map((key) => ({ ...key, database: 0 }))
+    const keys = [...this.drawKeys(5, this.draw.versions.from), ...this.ballast(this.draw.operation.target)].filter(({ name }) => !taken.has(keyId(name))).map((key) => ({ ...key, database: 0 }))
     const server = new ServerData(this.cluster.standalone!.port)
     await server.write([...new Map(keys.map((key) => [keyId(key.name), key])).values()])
     this.imported = asExpected(await readServers([server]))
     server.close()
+    if (this.draw.hasLibrary) await loadLibrary([this.cluster.standalone!], IMPORTED_LIBRARY)
   }
 
-  private drawKeys(question: number): PeopleKey[] {
-    const { kind, seed, keyCount } = this.draw
-    return drawPeopleKeys(chance(seed, question), { slots: this.slots(), databases: clusterDatabases(kind), hasFieldExpiry: expiresFields(kind), nowMs: Date.now(), keyCount })
+  private drawKeys(question: number, kind: ServerKind): PeopleKey[] {
+    const { versions, seed, keyCount } = this.draw
+    return drawPeopleKeys(chance(seed, question), { slots: this.slots(), databases: commonDatabases(versions), ...newestData(kind), nowMs: Date.now(), keyCount })
+  }
+
+  /** More than a tight target has room for, in the first slots of a primary. */
+  private ballast(index: number): PeopleKey[] {
+    if (this.draw.memoryLimit?.isTight !== true) return []
+    const value = randomBytes(chance(this.draw.seed, 11), BALLAST_VALUE_BYTES)
+    return Array.from({ length: BALLAST_KEYS }, (_, i) => {
+      const slot = this.firstSlotOf(index) + (i % BALLAST_SLOTS)
+      const name = Buffer.from(`{${tagOfSlot(slot)}}:ballast:${i}`)
+      return { name, slot, database: 0, commands: [['SET', name, value]] }
+    })
   }
 
   /** Where the keys are: those first that move first. */
   private slots(): number[] {
-    const { slotCounts, source } = this.draw.operation
-    const ranges = slotCounts.map((count, index) => {
-      const first = slotCounts.slice(0, index).reduce((sum, one) => sum + one, 0)
-      return Array.from({ length: Math.min(count, FIRST_SLOTS) }, (_, i) => first + i)
-    })
-    return [...ranges[source]!, ...ranges.filter((_, index) => index !== source).flat()]
+    const { source } = this.draw.operation
+    return [source, ...[0, 1, 2].filter((index) => index !== source)].flatMap((index) => this.firstSlotsOf(index))
+  }
+
+  private firstSlotsOf(index: number): number[] {
+    return Array.from({ length: FIRST_SLOTS }, (_, i) => this.firstSlotOf(index) + i)
+  }
+
+  private firstSlotOf(index: number): number {
+    return this.draw.operation.slotCounts.slice(0, index).reduce((sum, count) => sum + count, 0)
   }
 }

@@ -1,37 +1,42 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { mapAtOnce } from '../support/at-once.ts'
 import { readScriptOptions, wholeNumber } from '../support/script-options.ts'
-import { isKindMissing, REAL_KINDS, type ServerKind } from '../support/server-kinds.ts'
-import { drawRun } from './draw.ts'
+import { isKindMissing } from '../support/server-kinds.ts'
+import { type Draw, drawRun } from './draw.ts'
+import { DRAWN_KINDS } from './drawn-hazards.ts'
 import { type DrawnResult, runDrawn } from './drawn-run.ts'
-import { countOf, drawLine, failureText, resultLine } from './report.ts'
+import { drawLine, failureText, resultLine, summaryLines } from './report.ts'
 import { isWell } from './verdict.ts'
 
-const USAGE = `Usage: npm run drawn -- [--runs 10] [--seed N] [--only WORDS]
+const USAGE = `Usage: npm run drawn -- [--runs 10] [--seed N]... [--only WORDS] [--jobs 6]
 
 Draws a cluster, its data, an operation of trib and what happens to it meanwhile, carries it out on real servers, and looks whether every
 key that should live is there, once, with its value and expiry. Each run has a seed; --seed N begins with that one (alone, unless --runs
-says more), else they are new ones. --only 'Redis 7.0.*reshard' passes over seeds that draw something else. What is known of a failed run
+says more), else they are new ones. Of any ten seeds in a row, three draw Redis 8.6 or 8.8 and four draw two versions.
+--only 'Redis 7.0.*reshard' passes over seeds that draw something else. --jobs says how many run at once. What is known of a failed run
 is kept in .cache/drawn/SEED.txt.`
 
 const FOLDER = resolve(import.meta.dirname, '../../.cache/drawn')
 const MOST_SEED = 1_000_000_000
 const LINES_SHOWN = 8
+const MOST_PASSED_OVER = 100_000
 
-const values = readScriptOptions(USAGE, { runs: { type: 'string' }, seed: { type: 'string' }, only: { type: 'string', default: '' } })
+const values = readScriptOptions(USAGE, { runs: { type: 'string' }, seed: { type: 'string', multiple: true }, only: { type: 'string', default: '' }, jobs: { type: 'string', default: '6' } })
 const runCount = wholeNumber(values.runs ?? (values.seed === undefined ? '10' : '1'), '--runs', USAGE, 1)
-const firstSeed = values.seed === undefined ? Math.floor(Math.random() * MOST_SEED) : wholeNumber(values.seed, '--seed', USAGE)
-const kinds: readonly ServerKind[] = ['slotscope', ...REAL_KINDS]
-if (kinds.some((kind) => isKindMissing(kind, 'a seed draws from all kinds of servers'))) process.exit(1)
+const jobs = wholeNumber(values.jobs, '--jobs', USAGE, 1)
+const firstSeeds = values.seed?.map((seed) => wholeNumber(seed, '--seed', USAGE)) ?? [Math.floor(Math.random() * MOST_SEED)]
+if (DRAWN_KINDS.some((kind) => isKindMissing(kind, 'a seed draws from all kinds of servers'))) process.exit(1)
 
-const total = { lost: 0, doubled: 0, open: 0, down: 0, failed: 0 }
-
-function count(result: DrawnResult): void {
-  total.lost += countOf(result.differences, 'lost')
-  total.doubled += countOf(result.differences, 'doubled')
-  total.open += result.openSlots.length
-  total.down += result.downs.length
-  if (!isWell(result)) total.failed++
+function drawsFrom(firstSeed: number): Draw[] {
+  const wanted = new RegExp(values.only)
+  const draws: Draw[] = []
+  for (let seed = firstSeed; draws.length < runCount; seed++) {
+    if (draws.length === 0 && seed > firstSeed + MOST_PASSED_OVER) throw new Error(`No seed draws ${values.only}.`)
+    const draw = drawRun(seed)
+    if (wanted.test(drawLine(draw))) draws.push(draw)
+  }
+  return draws
 }
 
 function keep(result: DrawnResult): void {
@@ -42,17 +47,11 @@ function keep(result: DrawnResult): void {
   process.stdout.write(`${text.split('\n').slice(0, LINES_SHOWN).map((line) => `    ${line.slice(0, 300)}\n`).join('')}    all of it: ${file}\n`)
 }
 
-const draws = new RegExp(values.only)
-for (let seed = firstSeed, runs = 0; runs < runCount; seed++) {
-  const draw = drawRun(seed, kinds)
-  if (!draws.test(drawLine(draw))) continue
-  runs++
-  const result = await runDrawn(draw).catch((error: unknown) => {
-    throw new Error(`${drawLine(draw)} could not be carried out`, { cause: error })
-  })
+const results = await mapAtOnce(firstSeeds.flatMap(drawsFrom), jobs, async (draw) => {
+  const result = await runDrawn(draw)
   process.stdout.write(`${resultLine(result)}\n`)
-  count(result)
   if (!isWell(result)) keep(result)
-}
-process.stdout.write(`${runCount} runs / ${total.lost} keys lost / ${total.doubled} keys doubled / ${total.open} slots open / ${total.down} servers down; ${total.failed} runs failed\n`)
-process.exitCode = total.failed === 0 ? 0 : 1
+  return result
+})
+process.stdout.write(`${summaryLines(results).join('\n')}\n`)
+process.exitCode = results.every(isWell) ? 0 : 1

@@ -1,9 +1,12 @@
+import { isMixed, versionsName } from '../support/kind-data.ts'
 import { type Difference, DIFFERENCE_KINDS } from '../support/people-data/compare-keys.ts'
-import { KIND_NAMES } from '../support/server-kinds.ts'
 import type { Draw, Interruption } from './draw.ts'
+import { NEWEST_KINDS } from './drawn-hazards.ts'
 import type { DrawnResult } from './drawn-run.ts'
+import { HAZARDS } from './refusals.ts'
 import type { TribRun } from './trib-runs.ts'
 import { isWell } from './verdict.ts'
+import { FALSE_ALARM, says, VERIFICATION_WORDS } from './verification-lines.ts'
 
 const MOST_NAMED = 12
 const MOST_OUTPUT = 4000
@@ -13,13 +16,35 @@ export function resultLine(result: DrawnResult): string {
   const { draw, keyCount, writes, durationMs, differences, openSlots, downs, complaints } = result
   const counts = [...DIFFERENCE_KINDS.map((kind) => [countOf(differences, kind), kind] as const), [openSlots.length, 'open slots'] as const, [downs.length, 'down'] as const, [complaints.length, 'complaints'] as const]
   const outcome = isWell(result) ? 'ok' : `FAILED: ${counts.filter(([count]) => count > 0).map(([count, what]) => `${count} ${what}`).join(', ')}`
-  return `${drawLine(draw, result.runs)}, ${keyCount} keys, ${writes} writes, ${(durationMs / 1000).toFixed(1)} s: ${outcome}`
+  return `${drawLine(draw, result.runs)}, ${keyCount} keys, ${writes} writes, ${(durationMs / 1000).toFixed(1)} s: ${outcome}${result.refusals.map((hazard) => `; refused: ${hazard}`).join('')}`
 }
 
 /** What was drawn; of the interruptions only those that came about, once there are runs. */
-export function drawLine({ seed, kind, operation, hasReplicas, rollbackFrom, interruptions }: Draw, runs?: readonly TribRun[]): string {
+export function drawLine(draw: Draw, runs?: readonly TribRun[]): string {
+  const { seed, versions, operation, rollbackFrom, interruptions } = draw
   const struck = runs?.flatMap(({ interruption, wasStruck }) => (interruption !== undefined && wasStruck ? [interruption] : [])) ?? interruptions
-  return [`seed ${seed}: ${KIND_NAMES[kind]}${hasReplicas ? ' with replicas' : ''}`, operation.name, ...struck.map(interruptionText), ...(rollbackFrom === undefined ? [] : ['rollback'])].join(', ')
+  return [`seed ${seed}: ${versionsName(versions)}`, ...settingWords(draw), operation.name, ...struck.map(interruptionText), ...(rollbackFrom === undefined ? [] : ['rollback'])].join(', ')
+}
+
+function settingWords({ replicas, memoryLimit, strays, hasLibrary }: Draw): string[] {
+  return [
+    ...(replicas === 'none' ? [] : [`${replicas} replicas`]),
+    ...(memoryLimit === undefined ? [] : [`${memoryLimit.isTight ? 'nearly full' : 'ample room'} with ${memoryLimit.policy}`]),
+    ...(strays === undefined ? [] : [`stray keys at node ${strays.holder}`]),
+    ...(hasLibrary ? ['functions'] : []),
+  ]
+}
+
+/** The sums of all runs. */
+export function summaryLines(results: readonly DrawnResult[]): string[] {
+  const sum = (count: (result: DrawnResult) => number | boolean): number => results.reduce((total, result) => total + Number(count(result)), 0)
+  const failed = results.filter((result) => !isWell(result)).map(({ draw }) => draw.seed)
+  return [
+    `${sum(({ draw: { versions } }) => !isMixed(versions) && NEWEST_KINDS.includes(versions.from))} runs on Redis 8.6 or 8.8 alone, ${sum(({ draw }) => isMixed(draw.versions))} on mixed versions`,
+    `${sum(({ refusals }) => refusals.length > 0)} runs with a refusal (${HAZARDS.map((hazard) => `${hazard}: ${sum(({ refusals }) => refusals.includes(hazard))}`).join(', ')})`,
+    `trib said ${VERIFICATION_WORDS.map((word) => `"${word}" ${sum(({ runs }) => runs.filter((run) => says(run, word)).length)} times`).join(', ')}; ${sum(({ complaints }) => complaints.some((one) => one.startsWith(FALSE_ALARM)))} runs with a false alarm`,
+    `${results.length} runs / ${sum(({ differences }) => countOf(differences, 'lost'))} keys lost / ${sum(({ differences }) => countOf(differences, 'doubled'))} keys doubled / ${sum(({ openSlots }) => openSlots.length)} slots open / ${sum(({ downs }) => downs.length)} servers down; ${failed.length} runs failed${failed.map((seed) => ` --seed ${seed}`).join('')}`,
+  ]
 }
 
 function interruptionText({ kind, afterCommands, node, isHasty }: Interruption): string {
@@ -45,6 +70,6 @@ function shortened(text: string): string {
   return text.length <= MOST_OUTPUT ? text : `${text.slice(0, MOST_OUTPUT / 2)}\n[…]\n${text.slice(-MOST_OUTPUT / 2)}`
 }
 
-export function countOf(differences: readonly Difference[], kind: Difference['kind']): number {
+function countOf(differences: readonly Difference[], kind: Difference['kind']): number {
   return differences.filter((one) => one.kind === kind).length
 }

@@ -6,6 +6,9 @@ import { keyState, type KeyState, type Reply } from '../support/people-data/key-
 import { tagOfSlot } from '../support/people-data/slot-tags.ts'
 
 const KEYS = 120
+/** Without pauses the writers of a few runs take all the processor that there is. */
+const TURNS_IN_BURST = 4
+const PAUSE_MS = 20
 const RETRY_MS = 50
 /** For how long a command may fail, once nobody disturbs the cluster any more. */
 const PATIENCE_MS = 30_000
@@ -62,6 +65,7 @@ export class Writer {
     while (Date.now() < this.stopsAtMs) {
       this.turns++
       await this.turn(this.random.below(KEYS))
+      if (this.turns % TURNS_IN_BURST === 0) await new Promise((resolve) => setTimeout(resolve, PAUSE_MS))
     }
   }
 

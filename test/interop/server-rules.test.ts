@@ -3,16 +3,18 @@ import { keySlot } from '../../src-main/engine/key-slot.ts'
 import { parseClusterNodes } from '../../src-main/explorer/cluster-nodes-text.ts'
 import { slotsOf } from '../../src-main/trib/plan/slot-ranges.ts'
 import { freePorts } from '../support/free-ports.ts'
+import { hiddenKeyCount } from '../support/own-state.ts'
 import { startNode, type TestNode } from '../support/redis-nodes.ts'
-import { isKindMissing, isValkey, KIND_NAMES, REAL_KINDS } from '../support/server-kinds.ts'
+import { ALL_REAL_KINDS, isKindMissing, isValkey, KIND_NAMES } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 import { CLUSTER_ARGUMENTS, TribCluster } from './trib-cluster.ts'
 
 /** What src-main/trib/SERVERS.md says of servers, asked of those that are here: a new version that does otherwise is found by this. */
-const kinds = REAL_KINDS.filter((kind) => !isKindMissing(kind, 'what servers do'))
+const kinds = ALL_REAL_KINDS.filter((kind) => !isKindMissing(kind, 'what servers do'))
 const EXTRA = ['--repl-diskless-sync-delay', '0']
 
 describe.each(kinds)('%s', (kind) => {
+  const hidesStrays = kind === 'redis-8.6' || kind === 'redis-8.8'
   let cluster: TribCluster
   let owner: TestNode
   let other: TestNode
@@ -43,9 +45,9 @@ describe.each(kinds)('%s', (kind) => {
 
     await open(slot)
     expect(await say(owner, 'exists', `${tag}old`)).toContain('ASK')
-    expect(await say(owner, 'del', `${tag}live`, `${tag}old`)).toContain('TRYAGAIN')
+    expect(await say(owner, 'del', `${tag}live`, `${tag}old`)).toContain(kind === 'redis-6.2' ? 'ASK' : 'TRYAGAIN')
     expect(await say(owner, 'exists', `${tag}live`)).toBe('1')
-    expect(await say(owner, 'cluster', 'countkeysinslot', slot)).toBe('3')
+    expect(await say(owner, 'cluster', 'countkeysinslot', slot)).toBe(kind === 'redis-6.2' ? '2' : '3')
     expect(await say(owner, 'migrate', '127.0.0.1', other.port, '', 0, 1000, 'keys', `${tag}old`)).toBe('NOKEY')
     expect(await say(owner, 'cluster', 'countkeysinslot', slot)).toBe('2')
     await close(slot)
@@ -65,14 +67,16 @@ describe.each(kinds)('%s', (kind) => {
     await close(slot)
   })
 
-  it(`${KIND_NAMES[kind]} keeps the keys of a slot it gave up before another took it, and can hand them on`, async () => {
+  it(`${KIND_NAMES[kind]} keeps the keys of a slot it gave up before another took it, and can hand them on${hidesStrays ? ', but shows them only while it imports the slot' : ''}`, async () => {
     const { tag, slot } = next()
     await owner.call('set', `${tag}key`, 'v')
     await owner.call('cluster', 'delslots', String(slot))
     await take(other, slot)
     await until('the former owner has heard of the new one', async () => (await ownerIn(owner, slot)) === otherId)
-    expect(await say(owner, 'cluster', 'countkeysinslot', slot)).toBe('1')
+    expect(await say(owner, 'cluster', 'countkeysinslot', slot)).toBe(hidesStrays ? '0' : '1')
+    expect(await hiddenKeyCount(owner)).toBe(hidesStrays ? 1 : 0)
     expect(await say(owner, 'cluster', 'setslot', slot, 'importing', otherId)).toBe('OK')
+    expect(await say(owner, 'cluster', 'countkeysinslot', slot)).toBe('1')
     expect(await say(owner, 'migrate', '127.0.0.1', other.port, '', 0, 5000, 'keys', `${tag}key`)).toBe('OK')
     expect(await say(owner, 'cluster', 'setslot', slot, 'stable')).toBe('OK')
     expect(await say(other, 'get', `${tag}key`)).toBe('v')
@@ -122,6 +126,7 @@ describe.each(kinds)('%s', (kind) => {
     expect(await say(last, 'cluster', 'setslot', stray.slot, 'node', ownerId)).toContain('Please use SETSLOT only with masters')
     await until('it has the data of the receiver, and nothing else', async () => (await last.text('info', 'replication')).includes('master_link_status:up'))
     expect(await say(last, 'cluster', 'countkeysinslot', stray.slot)).toBe('0')
+    expect(await hiddenKeyCount(last)).toBe(0)
   })
 
   function next(): { readonly tag: string; readonly slot: number } {

@@ -1,6 +1,11 @@
 import type { Cluster } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../support/server-kinds.ts'
+import { tryVersions } from '../servers/kind-run.ts'
+import { backupAndRestore } from '../servers/operations/data.ts'
+import { failover } from '../servers/operations/failover.ts'
+import { add } from '../servers/operations/membership.ts'
+import { reshard } from '../servers/operations/slots.ts'
+import { CONDA_KINDS, isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 import { wrongSamples, writeSamples } from './sample-data.ts'
 import { TribCluster } from './trib-cluster.ts'
@@ -88,6 +93,17 @@ for (const kind of KINDS) {
     })
   })
 }
+
+/** A part of the table of `npm run servers`, with the newest types of each server. */
+describe.concurrent('the short story of a cluster', { timeout: 240_000 }, () => {
+  const operations = [add, reshard, failover, backupAndRestore]
+  for (const kind of CONDA_KINDS) {
+    it.skipIf(isKindMissing(kind, 'the short story of a cluster'))(`on ${KIND_NAMES[kind]} keeps every key and function while a shard is added, slots move under clients, replicas take over, and a backup is restored`, async () => {
+      const outcomes = await tryVersions({ from: kind, to: kind }, operations)
+      expect(outcomes.map(({ operation, refusal, complaints }) => ({ operation, refusal, complaints }))).toEqual(operations.map(({ name }) => ({ operation: name, refusal: undefined, complaints: [] })))
+    })
+  }
+})
 
 /** Writes and reads back as fast as one client goes, until stopped. */
 function startTraffic(client: Cluster): { stop(): Promise<{ operations: number; failures: string[] }> } {

@@ -1,3 +1,4 @@
+import { SLOT_COUNT } from '../../src-main/engine/key-slot.ts'
 import type { TestNode } from './redis-nodes.ts'
 
 /** A node's own line of CLUSTER NODES, in words. */
@@ -13,9 +14,11 @@ export function ownStates(nodes: readonly TestNode[]): Promise<string[]> {
   }))
 }
 
-/** Redis 8.4 and later show keys of slots that are not theirs to no SCAN and no DBSIZE; only INFO counts them. Of database 0. */
+const COUNT_HIDDEN = `local count = redis.call('dbsize')
+for slot = 0, ${SLOT_COUNT - 1} do count = count - redis.call('cluster', 'countkeysinslot', slot) end
+return count`
+
+/** Redis 8.4 and later show keys of slots that are not theirs to no SCAN and in no slot's count; only the total has them. Of database 0. */
 export async function hiddenKeyCount(node: TestNode): Promise<number> {
-  const replies = await Promise.all([['multi'], ['info', 'keyspace'], ['dbsize'], ['exec']].map((command) => node.call(...command)))
-  const [info, shown] = replies.at(-1) as [string, number]
-  return Number(/^db0:keys=(\d+)/m.exec(info)?.[1] ?? 0) - shown
+  return node.kind === 'slotscope' ? 0 : Number(await node.call('eval', COUNT_HIDDEN, 0))
 }

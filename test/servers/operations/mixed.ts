@@ -4,6 +4,7 @@ import { loadLibrary } from '../../support/people-data/libraries.ts'
 import { untilClusterOk } from '../../support/redis-nodes.ts'
 import { until } from '../../support/until.ts'
 import { Complained, Refused } from '../complaint.ts'
+import { OWN_LIBRARY } from '../kept-keys.ts'
 import { addressOf, type Primary } from '../kind-cluster.ts'
 import type { Operation } from '../operation.ts'
 import { disagreement } from '../whole-cluster.ts'
@@ -61,6 +62,8 @@ export const failover: Operation = {
     if (isLoadable(cluster.versions)) await until('it has synced', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
     await cluster.succeed('failover', '--yes', addressOf(replica))
     await until('the former primary is a replica', async () => (await cluster.primaryIdOf(node)) !== undefined)
+    // It has only what its former primary could have.
+    if (!hasFunctions(node.kind)) await loadLibrary([replica], OWN_LIBRARY)
   },
 }
 

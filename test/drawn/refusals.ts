@@ -1,0 +1,27 @@
+import { isLoadable, reversed } from '../support/kind-data.ts'
+import type { Draw } from './draw.ts'
+import { isUnsynced } from './drawn-hazards.ts'
+
+/** What trib is right to refuse for. */
+export const HAZARDS = ['stray keys', 'unloadable', 'no room', 'unsynced replica'] as const
+export type Hazard = (typeof HAZARDS)[number]
+
+/** A refusal has to name its reason. */
+const NAMED_BY: Readonly<Record<Hazard, RegExp>> = {
+  'stray keys': /trib fix/,
+  'unloadable': /older|cannot (read|load)|can't (read|load)|payload|Bad data|not (have|hold)|sync|link/i,
+  'no room': /memory|OOM/,
+  'unsynced replica': /sync|link|not (have|hold)/i,
+}
+
+/** The drawn hazard that explains why a subcommand ended with an error, if one does. @param lifted those that are there no more */
+export function explainingHazard(draw: Draw, subcommand: string, error: string, lifted: ReadonlySet<Hazard>): Hazard | undefined {
+  const isRollback = subcommand === 'rollback'
+  const isDrawn: Readonly<Record<Hazard, boolean>> = {
+    'stray keys': draw.strays !== undefined,
+    'unloadable': !isLoadable(isRollback ? reversed(draw.versions) : draw.versions),
+    'no room': draw.memoryLimit?.isTight === true,
+    'unsynced replica': draw.operation.name === 'failover' && isUnsynced(draw.replicas),
+  }
+  return HAZARDS.find((hazard) => isDrawn[hazard] && !lifted.has(hazard) && NAMED_BY[hazard].test(error))
+}
