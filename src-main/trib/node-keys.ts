@@ -25,7 +25,7 @@ const TRANSACTION_BYTES = 8_000_000
 const TRIM_MS = 600_000
 const POLL_MS = 50
 
-export type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
+export type Waiting = Pick<OperationContext, 'onEvent'> & Partial<Pick<OperationContext, 'signal'>>
 
 /**
  * Counts a node's keys slot by slot, and compares the sum with its total. Both are read in one transaction, so clients can't write between.
@@ -55,8 +55,8 @@ export function strayCountOf({ bySlot, hiddenCount }: NodeKeys, myself: ClusterN
  * uses CLIENT TRACKING. Until then they are in its total, and look like strays.
  * @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure
  */
-export function waitForTrim(node: TribNode, context: Waiting): Promise<void> {
-  return waitFor(context, async () => (isTrimming(await node.view()) ? `${node.name} is still deleting the keys of slots that it has given away.` : undefined), TRIM_MS, POLL_MS)
+export function waitForTrim(node: TribNode, { onEvent, signal }: Waiting): Promise<void> {
+  return waitFor({ onEvent, signal }, async () => (isTrimming(await node.view()) ? `${node.name} is still deleting the keys of slots that it has given away.` : undefined), TRIM_MS, POLL_MS)
 }
 
 /**

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tribCommand } from '../../src-main/cli/trib.ts'
+import type { TestNode } from '../support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
 import { type Captured, capture } from '../trib/capture.ts'
@@ -10,7 +11,7 @@ import { KEYS, SlotLab, TAG } from './trib-fix/slot-lab.ts'
 /** A sample by default, another one for each kind; TRIB_FIX_STRIDE=1 tries all, TRIB_FIX_ONLY='two owners' those of that name. */
 const STRIDE = Number(process.env['TRIB_FIX_STRIDE'] ?? 12)
 const ONLY = process.env['TRIB_FIX_ONLY']
-const KINDS: readonly ServerKind[] = [...REAL_KINDS, 'slotscope']
+const KINDS: readonly ServerKind[] = [...REAL_KINDS, 'slotscope', 'redis-8.8']
 /** Far enough apart that no two kinds get the same state of a large family. */
 const TURN = 5
 const LABS = KINDS.map((kind, index) => ({ kind, name: KIND_NAMES[kind], turn: index * TURN }))
@@ -88,8 +89,19 @@ async function expectWhole(lab: SlotLab): Promise<void> {
 
 /** How many keys of the slot each node has, ascending. */
 async function keyCounts({ nodes }: TribCluster, slot: number): Promise<number[]> {
-  const counts = await Promise.all(nodes.map((node) => node.text('cluster', 'countkeysinslot', slot)))
-  return counts.map(Number).sort((a, b) => a - b)
+  const counts = await Promise.all(nodes.map((node) => countAt(node, slot)))
+  return counts.sort((a, b) => a - b)
+}
+
+/** Redis 8.8 counts only slots that it serves or imports. */
+async function countAt(node: TestNode, slot: number): Promise<number> {
+  const count = Number(await node.text('cluster', 'countkeysinslot', slot))
+  if (count > 0 || node.kind !== 'redis-8.8') return count
+  // Closing the slot after a look would end the state under test. The labs' keys are all of one slot, but for a neighbour's.
+  const mine = (await node.text('cluster', 'nodes')).split('\n').find((line) => line.includes('myself'))!
+  if (mine.includes(`[${slot}-`)) return Number(await node.text('dbsize'))
+  const commands = [['multi'], ['cluster', 'setslot', slot, 'importing', mine.split(' ')[0]!], ['cluster', 'countkeysinslot', slot], ['cluster', 'setslot', slot, 'stable'], ['exec']]
+  return Number(((await Promise.all(commands.map((command) => node.call(...command)))).at(-1) as unknown[])[1])
 }
 
 async function untilRedisCliAgrees(cluster: TribCluster): Promise<void> {

@@ -1,6 +1,7 @@
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { RestartStep } from '../plan/step.ts'
@@ -25,9 +26,19 @@ export const restart: StepSpec<RestartStep> = {
 async function askForRestart(step: RestartStep, node: TribNode, context: StepContext): Promise<void> {
   const { nodes, onEvent, signal, restartNode } = context
   if ((await node.view()).myself.slotRanges.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`])
+  await refuseDroppingStrays(node, context)
   if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure))) return
   onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
   await waitFor({ signal, onEvent: () => undefined }, async () => ((await hasRestarted(step, context)) ? undefined : `${node.name} has not been restarted yet.`), Infinity, POLL_MS)
+}
+
+/** At their start, Valkey and Redis since 8.4 delete the keys of slots that others serve. A replica gets its keys from its primary again. */
+async function refuseDroppingStrays(node: TribNode, context: StepContext): Promise<void> {
+  if ((await node.view()).myself.role === 'replica') return
+  const keys = await readSettledKeys(node, context)
+  const strayCount = strayCountOf(keys, keys.myself)
+  if (strayCount === 0) return
+  throw new TribRefusal('NEEDS_FIX', [`[ERR] Node ${node.name} has ${strayCount} key(s) of slots that it does not serve. It may delete them when it starts.`, '      slotscope trib fix brings them to their owners first.'])
 }
 
 function refuseFailed({ name }: TribNode, failure: unknown): never {

@@ -2,9 +2,11 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { blockOf, loadCluster, type ClusterView } from '../cluster-view.ts'
 import type { Finding, NodeBlock, TribListener } from '../event.ts'
 import { agreementFinding, coverageFinding, missingNodeFindings, multipleOwnerFindings, openSlotFindings, strayKeyFindings } from '../findings.ts'
+import { findHidingNodes, hiddenKeyFindings, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { reportMigrations } from './check-migrations.ts'
 import { reportReplicaLinks } from './check-replicas.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
 
@@ -32,8 +34,9 @@ export interface CheckResult {
 export async function checkCluster(request: CheckRequest): Promise<CheckResult> {
   const view = await loadCluster(request.seed, request)
   try {
-    const strays = request.searchMultipleOwners === true ? strayKeyFindings(await readSlotFacts(view, slotsOf([[0, SLOT_COUNT - 1]]))) : []
-    const { findings, nodes } = reportCheck(view, { ...request, strays })
+    const search = request.searchMultipleOwners === true ? await searchStrays(view, request.onEvent) : {}
+    const { findings, nodes } = reportCheck(view, { ...request, ...search })
+    await reportMigrations(view, request.onEvent)
     return { findings: [...findings, ...(await reportReplicaLinks(view, request))], nodes }
   } catch (error) {
     throw asRefusal(error)
@@ -42,11 +45,18 @@ export async function checkCluster(request: CheckRequest): Promise<CheckResult> 
   }
 }
 
+async function searchStrays(view: ClusterView, onEvent: TribListener): Promise<Pick<ReportOptions, 'strays' | 'hiding'>> {
+  const hiding = await findHidingNodes(view, { onEvent })
+  return { hiding, strays: strayKeyFindings(await readSlotFacts(view, slotsOf([[0, SLOT_COUNT - 1]]))) }
+}
+
 export interface ReportOptions {
   readonly onEvent: TribListener
   readonly searchMultipleOwners?: boolean | undefined
   /** What `strayKeyFindings` has found. */
   readonly strays?: readonly Finding[] | undefined
+  /** What `findHidingNodes` has found. */
+  readonly hiding?: readonly HidingNode[] | undefined
   /** Leave out the coverage of slots, which the caller checks itself. */
   readonly withoutCoverage?: boolean | undefined
   /** Leave out the blocks of the nodes, as rebalance does. */
@@ -54,7 +64,7 @@ export interface ReportOptions {
 }
 
 /** Reports everything that is wrong with a cluster that has been read already. */
-export function reportCheck(view: ClusterView, { onEvent, searchMultipleOwners, strays = [], isBrief, withoutCoverage }: ReportOptions): CheckResult {
+export function reportCheck(view: ClusterView, { onEvent, searchMultipleOwners, strays = [], hiding = [], isBrief, withoutCoverage }: ReportOptions): CheckResult {
   const findings: Finding[] = []
   const report = (finding: Finding | undefined): void => {
     if (finding === undefined) return
@@ -66,9 +76,10 @@ export function reportCheck(view: ClusterView, { onEvent, searchMultipleOwners, 
   reportAgreement(view, onEvent, report)
   reportOpenSlots(view, onEvent, report)
   if (withoutCoverage !== true) reportCoverage(view, onEvent, report)
-  const multiple = [...multipleOwnerFindings(view), ...strays]
+  const multiple = [...multipleOwnerFindings(view), ...strays, ...hiddenKeyFindings(hiding)]
   if (searchMultipleOwners === true || multiple.length > 0) onEvent({ kind: 'step', text: 'Check for multiple slot owners...' })
-  if (searchMultipleOwners === true && multiple.length === 0) onEvent({ kind: 'ok', text: 'No multiple owners found.' })
+  if (searchMultipleOwners === true && multiple.length + hiding.length === 0) onEvent({ kind: 'ok', text: 'No multiple owners found.' })
+  for (const { node } of hiding.filter(({ isReceiving }) => isReceiving)) onEvent({ kind: 'warning', text: `Stray keys at ${node.name} cannot be counted until its atomic migration has ended.` })
   multiple.forEach(report)
   return { findings, nodes }
 }

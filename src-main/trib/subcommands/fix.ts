@@ -4,9 +4,9 @@ import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
 import { contestedSlots, openSlotFindings, uncoveredSlots } from '../findings.ts'
+import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { resumeOperation, rollBackOperation } from '../operation/run-operation.ts'
-import { readSlotFacts } from '../operation/slot-facts.ts'
-import { planBelief, planRivalClaims, planStray } from '../plan/fix/contested-slots.ts'
+import { planBelief, planRivalClaims, planStray, STRAY_RISK } from '../plan/fix/contested-slots.ts'
 import { planOpenSlot } from '../plan/fix/open-slot.ts'
 import type { Repair, SlotFact } from '../plan/fix/slot-fact.ts'
 import { ownersFirst, planCoverage } from '../plan/fix/uncovered-slots.ts'
@@ -17,6 +17,7 @@ import { CANNOT_MOVE_ON } from '../steps/move-slots.ts'
 import { rangesText } from '../transcript/lines.ts'
 import { reportCheck, type CheckResult } from './check.ts'
 import { askAboutDifferentKeys, type Ask } from './fix-different-keys.ts'
+import { readRepairFacts, withDoubts } from './fix-facts.ts'
 import { promoteReplicas } from './fix-promotion.ts'
 import { clusterInfo } from './info.ts'
 import { announceRepair } from './repair-words.ts'
@@ -65,7 +66,7 @@ export async function fix(request: FixRequest): Promise<FixResult> {
   if (run.repairCount > 0) await views.withNext(settledBeliefs)
   return views.withNext(async (view) => {
     for (const name of views.lost) run.notSeen(name)
-    const { findings } = reportCheck(view, { onEvent: () => undefined })
+    const { findings } = reportCheck(view, { onEvent: () => undefined, hiding: await findHidingNodes(view, request) })
     if (run.refusals.length === 0 && request.isDryRun !== true) tellWhatIsLeft(findings, request)
     return { findings, repairCount: run.repairCount, refusals: run.refusals }
   })
@@ -108,7 +109,8 @@ class FixRun {
   async rivalClaims(view: ClusterView): Promise<void> {
     const slots = contestedSlots(view)
     if (slots.length === 0) return
-    const repair = planRivalClaims(await readSlotFacts(view, slots))
+    const facts = await readRepairFacts(view, slots, this.request)
+    const repair = withDoubts(planRivalClaims(facts.bySlot), facts)
     announceRepair(repair, view, this.request.onEvent)
     if ((await this.carryThrough(view, repair.steps)) === 'done') this.repairCount += 1
   }
@@ -119,8 +121,8 @@ class FixRun {
     if (slots.length === 0) return
     this.refuseUnreachable(view, 'open slots')
     await this.coverBefore(view, new Set(slots))
-    const facts = await readSlotFacts(view, slots)
-    for (const slot of slots) await this.apply(view, [planOpenSlot(slot, facts.get(slot)!)])
+    const facts = await readRepairFacts(view, slots, this.request)
+    for (const slot of slots) await this.apply(view, [withDoubts(planOpenSlot(slot, facts.bySlot.get(slot)!), facts)])
   }
 
   /**
@@ -146,19 +148,25 @@ class FixRun {
     this.refuseUnreachable(view, 'slots coverage')
     onEvent({ kind: 'step', text: 'Fixing slots coverage...' })
     const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, rangeCount(myself.slotRanges)]))
-    const { none, single, several } = planCoverage(await readSlotFacts(view, slots), counts)
-    await this.confirmed(view, none, 'The following uncovered slots have no keys across the cluster:', 'Fix these slots by covering with a random node?')
-    await this.confirmed(view, single, 'The following uncovered slots have keys in just one node:', 'Fix these slots by covering with those nodes?')
-    await this.confirmed(view, several, 'The following uncovered slots have keys in multiple nodes:', 'Fix these slots by moving keys into a single node?')
+    const facts = await readRepairFacts(view, slots, this.request)
+    const { none, single, several } = planCoverage(facts.bySlot, counts)
+    const doubted = (repairs: readonly Repair[]): Repair[] => repairs.map((repair) => withDoubts(repair, facts))
+    await this.confirmed(view, doubted(none), 'The following uncovered slots have no keys across the cluster:', 'Fix these slots by covering with a random node?')
+    await this.confirmed(view, doubted(single), 'The following uncovered slots have keys in just one node:', 'Fix these slots by covering with those nodes?')
+    await this.confirmed(view, doubted(several), 'The following uncovered slots have keys in multiple nodes:', 'Fix these slots by moving keys into a single node?')
   }
 
   async owners(view: ClusterView): Promise<void> {
     const { onEvent, searchMultipleOwners } = this.request
-    const facts = await readSlotFacts(view, SLOTS)
+    const { bySlot: facts, unseen } = await readRepairFacts(view, SLOTS, this.request)
     const stray = SLOTS.filter((slot) => hasStrays(facts.get(slot)!))
-    const isClean = contestedSlots(view).length + stray.length === 0
+    const isClean = contestedSlots(view).length + stray.length + unseen.length === 0
     if (searchMultipleOwners === true || !isClean) onEvent({ kind: 'step', text: 'Check for multiple slot owners...' })
     for (const slot of stray) await this.apply(view, [planStray(slot, facts.get(slot)!)])
+    for (const finding of hiddenKeyFindings(unseen)) {
+      onEvent({ kind: 'finding', ...finding })
+      onEvent({ kind: 'repair', why: finding.sentence, risk: STRAY_RISK })
+    }
     if (searchMultipleOwners === true && isClean) onEvent({ kind: 'ok', text: 'No multiple owners found.' })
   }
 

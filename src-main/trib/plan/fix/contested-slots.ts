@@ -34,6 +34,8 @@ function joined<S extends TellOwnerStep | SetOwnerStep>(steps: readonly S[]): S[
   return [...groups.values()].map((alike) => ({ ...alike[0]!, ranges: rangesOf(alike.flatMap(({ ranges }) => slotsOf(ranges))) }))
 }
 
+export const STRAY_RISK = 'A key that is at both with different values stops the repair; both are kept.'
+
 /** For keys at a node that doesn't serve their slot, where no client finds them: moves them to the slot's owner. */
 export function planStray(slot: number, facts: readonly SlotFact[]): Repair {
   const owner = facts.find(({ owns }) => owns)!
@@ -43,7 +45,7 @@ export function planStray(slot: number, facts: readonly SlotFact[]): Repair {
     slots: [slot],
     lines: [`>>> Moving ${strangers.reduce((sum, { keyCount }) => sum + keyCount, 0)} stray key(s) of slot ${slot} to its owner ${owner.name}`],
     why: `Slot ${slot} belongs to ${owner.name}, but ${strangers.map(({ name }) => name).join(' and ')} ${strangers.length > 1 ? 'have' : 'has'} keys of it that no client can reach.`,
-    risk: 'A key that is at both with different values stops the repair; both are kept.',
+    risk: STRAY_RISK,
     steps: [...opens, ...gatherSteps(slot, owner.nodeId, strangers)],
   }
 }

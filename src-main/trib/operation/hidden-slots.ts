@@ -1,0 +1,87 @@
+import type { ClusterView, LoadedNode } from '../cluster-view.ts'
+import type { Finding } from '../event.ts'
+import { offeredDialects } from '../mover/atomic/offered-dialect.ts'
+import { setSlot, textOrRefuse } from '../mover/slot-commands.ts'
+import { inTransaction, servedSlots, type Waiting } from '../node-keys.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { countHiddenKeys } from '../preflight/hidden-keys.ts'
+import { TribRefusal } from '../refusal.ts'
+import { runningImports } from '../running-imports.ts'
+import { serverFacts } from '../server-facts.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/** A transaction of this many slots holds a server up for about a millisecond. */
+const SLOTS_AT_ONCE = 512
+
+/** A primary with keys that no slot's count shows. */
+export interface HidingNode extends Pick<LoadedNode, 'node' | 'myself'> {
+  readonly hiddenCount: number
+  /** An atomic migration is bringing it keys, so all of the hidden ones may be in order. */
+  readonly isReceiving: boolean
+}
+
+/** Changes nothing. @throws TribRefusal, ConnectFailure */
+export async function findHidingNodes(view: ClusterView, context: Waiting): Promise<HidingNode[]> {
+  const found = await Promise.all(view.loaded.filter(({ myself }) => myself.role !== 'replica').map(async ({ node, myself }): Promise<HidingNode[]> => {
+    const wasReceiving = await isReceiving(node)
+    const hiddenCount = await countHiddenKeys(node, context)
+    return hiddenCount > 0 ? [{ node, myself, hiddenCount, isReceiving: wasReceiving || (await isReceiving(node)) }] : []
+  }))
+  return found.flat()
+}
+
+/** CLUSTER INFO tells users who may not list migrations, but not in which direction keys go. */
+async function isReceiving(node: TribNode): Promise<boolean> {
+  return Number((await node.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
+}
+
+export function hiddenKeyFindings(hiding: readonly HidingNode[]): Finding[] {
+  return hiding.filter((one) => !one.isReceiving).map(({ node, hiddenCount }) => ({
+    code: 'MULTIPLE_OWNERS',
+    level: 'warning',
+    sentence: `Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve.`,
+    details: ['No client finds them, and the node deletes them when it restarts. It does not say which slots they are of; slotscope trib fix finds out.'],
+  }))
+}
+
+/**
+ * Counts the keys that a node hides of these slots. Each slot is set importing, counted and closed again within one transaction, so no
+ * client sees it open, and no crash leaves it so.
+ * @returns only slots with keys
+ * @throws TribRefusal if the node does not allow that; ConnectFailure
+ */
+export async function countBySettingImporting(hiding: HidingNode, slots: readonly number[]): Promise<Map<number, number>> {
+  const { node } = hiding
+  if (!(await opensSlotsInTransactions(node))) throw cannotLook(hiding)
+  const counts = new Map<number, number>()
+  for (let at = 0; at < slots.length; at += SLOTS_AT_ONCE) {
+    const [{ myself }, imports] = await Promise.all([node.view(), runningImports(node)])
+    const skipped = new Set([...servedSlots(myself), ...imports.flatMap(({ ranges }) => slotsOf(ranges))])
+    const some = slots.slice(at, at + SLOTS_AT_ONCE).filter((slot) => !skipped.has(slot))
+    if (some.length === 0) continue
+    // Nobody sees whom it imports from, and the node itself is the one primary that it is sure to know.
+    const replies = await inTransaction(node, some.flatMap((slot) => [setSlot(slot, ['IMPORTING', myself.nodeId]), ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)], setSlot(slot, ['STABLE'])]))
+    if (replies === undefined) throw cannotLook(hiding)
+    for (const [i, slot] of some.entries()) {
+      textOrRefuse(replies[3 * i]!, node, `CLUSTER SETSLOT ${slot} IMPORTING`)
+      const count = Number(textOrRefuse(replies[3 * i + 1]!, node, 'CLUSTER COUNTKEYSINSLOT'))
+      if (count > 0) counts.set(slot, count)
+    }
+  }
+  return counts
+}
+
+/** SETSLOT in a transaction ends a Valkey server. Where INFO is forbidden, its commands tell Redis from it. */
+async function opensSlotsInTransactions(node: TribNode): Promise<boolean> {
+  const { opensSlotsInScripts, redisVersion } = await serverFacts(node)
+  const isRedis = redisVersion === undefined ? (await offeredDialects(node)).has('redis') : opensSlotsInScripts
+  // Without the right to MULTI, the commands would run one by one.
+  return isRedis && (await inTransaction(node, [])) !== undefined
+}
+
+function cannotLook({ node, hiddenCount }: HidingNode): TribRefusal {
+  return new TribRefusal('NEEDS_FIX', [
+    `[ERR] Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve, and does not say of which.`,
+    '      No repair is safe without knowing that. Finding out takes CLUSTER SETSLOT in a transaction: run fix as a user who may run MULTI and EXEC.',
+  ])
+}
