@@ -52,7 +52,7 @@ export function strayCountOf({ bySlot, hiddenCount }: NodeKeys, myself: ClusterN
 
 /**
  * Waits until a node has deleted the keys of slots that have left it by an atomic migration. Redis does that key by key while a client
- * uses CLIENT TRACKING. Until then they are in its total, and look like strays.
+ * uses CLIENT TRACKING. Until then INFO counts them, and they look like strays.
  * @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure
  */
 export function waitForTrim(node: TribNode, { onEvent, signal }: Waiting): Promise<void> {

@@ -7,6 +7,8 @@ import { keyCountOf } from './databases.ts'
 import type { TribListener } from './event.ts'
 import { STREAM_WITHOUT_PRODUCER_IDS } from './import/live/stream-seal.ts'
 import { countKeys } from './mover/slot-commands.ts'
+import { waitForTrim, type Waiting } from './node-keys.ts'
+import type { OperationContext } from './operation/operation-context.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import { TribRefusal } from './refusal.ts'
 import { serverFacts } from './server-facts.ts'
@@ -292,7 +294,8 @@ const POLL_MS = 100
  * a primary that answers.
  * @throws TribRefusal NOT_EMPTY, ConnectFailure
  */
-export async function refuseLosingNode(node: TribNode, primaryOf: (primaryId: string) => Promise<TribNode>): Promise<void> {
+export async function refuseLosingNode(node: TribNode, context: Pick<OperationContext, 'nodes'> & Waiting): Promise<void> {
+  await waitForTrim(node, context)
   const startedAt = performance.now()
   for (;;) {
     const keyCount = await keyCountOf(node)
@@ -300,7 +303,7 @@ export async function refuseLosingNode(node: TribNode, primaryOf: (primaryId: st
     const { myself } = await node.view()
     const elapsedMs = performance.now() - startedAt
     if (myself.primaryId !== undefined) {
-      const role = await primaryOf(myself.primaryId).then(async (primary) => (await primary.view()).myself.role, () => undefined)
+      const role = await context.nodes.get(myself.primaryId).then(async (primary) => (await primary.view()).myself.role, () => undefined)
       if (role === 'primary') return
       if (role === undefined || elapsedMs > GOSSIP_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s), and its master does not answer: they may be the only copies.`])
     } else if (elapsedMs > EXPIRING_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s) that would be lost.`, '      slotscope trib fix brings them to the nodes that serve their slots.'])

@@ -49,6 +49,7 @@ const WARNINGS: readonly Rule[] = [
   [/^Replica (\S+) is not in sync with its master\..*$/, (node) => `副本 ${node} 与主节点不同步，它错过的写入会丢失。`],
   [/^Replica (\S+) has never synced and has none of its master's keys\..*$/, (node) => `副本 ${node} 从未完成同步，没有主节点的任何键。主节点恢复后会丢弃这些键。`],
   [/^An atomic migration of slots (\S+) from (\S+) to (\S+) is under way: (.+)\.$/, (slots, from, to, state) => `槽 ${slots} 正在从 ${from} 原子迁移到 ${to}：${state}。`],
+  [/^Stray keys at (\S+) cannot be counted until its atomic migration has ended\.$/, (node) => `${node} 上的原子迁移结束之前，无法统计不属于它的键。`],
   [/^The following slots are open: (.+)$/, (slots) => `以下槽处于迁移状态：${slots}`],
   [/^After (\d+) s the nodes do not .* yet\..*$/, (seconds) => `${seconds} 秒后各节点仍未达成一致。请检查集群。`],
   [/^The log of this operation cannot be written: (.+)$/s, (why) => `无法写入此操作的日志：${why}`],

@@ -13,30 +13,35 @@ import type { TribNode } from '../trib-node.ts'
 /** A transaction of this many slots holds a server up for about a millisecond. */
 const SLOTS_AT_ONCE = 512
 
-/** A primary with keys that no slot's count shows. */
+/** A primary that has, or may have, keys that no slot's count shows. */
 export interface HidingNode extends Pick<LoadedNode, 'node' | 'myself'> {
   readonly hiddenCount: number
-  /** An atomic migration is bringing it keys, so all of the hidden ones may be in order. */
-  readonly isReceiving: boolean
+  /** The count says nothing then: during an atomic import, DBSIZE leaves hidden keys out, and INFO counts those that arrive. */
+  readonly isMigrating: boolean
 }
 
 /** Changes nothing. @throws TribRefusal, ConnectFailure */
 export async function findHidingNodes(view: ClusterView, context: Waiting): Promise<HidingNode[]> {
   const found = await Promise.all(view.loaded.filter(({ myself }) => myself.role !== 'replica').map(async ({ node, myself }): Promise<HidingNode[]> => {
-    const wasReceiving = await isReceiving(node)
+    const wasMigrating = await hasActiveMigration(node)
     const hiddenCount = await countHiddenKeys(node, context)
-    return hiddenCount > 0 ? [{ node, myself, hiddenCount, isReceiving: wasReceiving || (await isReceiving(node)) }] : []
+    const isMigrating = wasMigrating || (await hasActiveMigration(node))
+    return hiddenCount > 0 || isMigrating ? [{ node, myself, hiddenCount, isMigrating }] : []
   }))
   return found.flat()
 }
 
 /** CLUSTER INFO tells users who may not list migrations, but not in which direction keys go. */
-async function isReceiving(node: TribNode): Promise<boolean> {
+async function hasActiveMigration(node: TribNode): Promise<boolean> {
   return Number((await node.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
 }
 
+export function uncountedWords({ name }: TribNode): string {
+  return `Stray keys at ${name} cannot be counted until its atomic migration has ended.`
+}
+
 export function hiddenKeyFindings(hiding: readonly HidingNode[]): Finding[] {
-  return hiding.filter((one) => !one.isReceiving).map(({ node, hiddenCount }) => ({
+  return hiding.filter((one) => !one.isMigrating).map(({ node, hiddenCount }) => ({
     code: 'MULTIPLE_OWNERS',
     level: 'warning',
     sentence: `Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve.`,
@@ -79,7 +84,8 @@ async function opensSlotsInTransactions(node: TribNode): Promise<boolean> {
   return isRedis && (await inTransaction(node, [])) !== undefined
 }
 
-function cannotLook({ node, hiddenCount }: HidingNode): TribRefusal {
+function cannotLook({ node, hiddenCount, isMigrating }: HidingNode): TribRefusal {
+  if (isMigrating) return new TribRefusal('NEEDS_FIX', [`[ERR] ${uncountedWords(node)}`])
   return new TribRefusal('NEEDS_FIX', [
     `[ERR] Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve, and does not say of which.`,
     '      No repair is safe without knowing that. Finding out takes CLUSTER SETSLOT in a transaction: run fix as a user who may run MULTI and EXEC.',

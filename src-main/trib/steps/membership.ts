@@ -1,4 +1,5 @@
 import { keyCountOf } from '../databases.ts'
+import { waitForTrim } from '../node-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { AgreedStep, ForgetStep, FreshNodesStep, JoinedStep, MeetStep, ReplicateStep, ResetStep, SetEpochStep, ShutdownStep } from '../plan/step.ts'
@@ -96,10 +97,11 @@ async function follow(nodeId: string, primaryId: string, context: StepContext): 
   const node = await context.nodes.get(nodeId)
   const { myself } = await node.view()
   if (myself.primaryId === primaryId) return
+  await waitForTrim(node, context)
   // The server looks for keys in database 0 only, but a replica loses the keys of all databases.
   if (myself.role === 'primary' && (await keyCountOf(node)) > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has keys, which it would lose as a replica.`])
   // Its keys may be the only copies of what a lost primary had.
-  if (myself.role === 'replica') await refuseLosingNode(node, (previousId) => context.nodes.get(previousId))
+  if (myself.role === 'replica') await refuseLosingNode(node, context)
   await waitFor(context, async () => {
     const reply = await node.send(['CLUSTER', 'REPLICATE', primaryId])
     if (reply.type !== 'error') return undefined
@@ -121,7 +123,7 @@ async function isPrimary(nodeId: string, { nodes }: StepContext): Promise<boolea
 export const forget: StepSpec<ForgetStep> = {
   async perform({ nodeId, leavingIds = [] }, context) {
     const leaving = context.nodes.members.some((member) => member.nodeId === nodeId) ? await context.nodes.get(nodeId) : undefined
-    if (leaving !== undefined) await refuseLosingNode(leaving, (primaryId) => context.nodes.get(primaryId))
+    if (leaving !== undefined) await refuseLosingNode(leaving, context)
     const members = context.nodes.members.filter((member) => member.nodeId !== nodeId && !leavingIds.includes(member.nodeId))
     await Promise.all(
       members.map(async (member) => {
@@ -163,10 +165,10 @@ export const reset: StepSpec<ResetStep> = {
 
 /** A node answers SHUTDOWN by closing the connection. If it is gone already, there is nothing to do. */
 export const shutdown: StepSpec<ShutdownStep> = {
-  async perform({ nodeId }, { nodes }) {
-    const node = await nodes.get(nodeId).catch(() => undefined)
+  async perform({ nodeId }, context) {
+    const node = await context.nodes.get(nodeId).catch(() => undefined)
     if (node === undefined) return
-    await refuseLosingNode(node, (primaryId) => nodes.get(primaryId))
+    await refuseLosingNode(node, context)
     const reply = await node.send(['SHUTDOWN', 'NOSAVE']).catch(() => undefined)
     if (reply?.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to SHUTDOWN: ${reply.message}`])
   },

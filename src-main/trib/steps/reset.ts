@@ -6,7 +6,7 @@ import type { TribNode } from '../trib-node.ts'
  * CLUSTER RESET SOFT, which empties a replica.
  * @throws TribRefusal NOT_EMPTY if keys would be lost
  */
-export async function resetSafely(node: TribNode, { nodes }: Pick<OperationContext, 'nodes'>): Promise<void> {
-  await refuseLosingNode(node, (primaryId) => nodes.get(primaryId))
+export async function resetSafely(node: TribNode, context: Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>): Promise<void> {
+  await refuseLosingNode(node, context)
   await node.run(['CLUSTER', 'RESET', 'SOFT'])
 }

@@ -2,7 +2,7 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { blockOf, loadCluster, type ClusterView } from '../cluster-view.ts'
 import type { Finding, NodeBlock, TribListener } from '../event.ts'
 import { agreementFinding, coverageFinding, missingNodeFindings, multipleOwnerFindings, openSlotFindings, strayKeyFindings } from '../findings.ts'
-import { findHidingNodes, hiddenKeyFindings, type HidingNode } from '../operation/hidden-slots.ts'
+import { findHidingNodes, hiddenKeyFindings, uncountedWords, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
@@ -79,7 +79,7 @@ export function reportCheck(view: ClusterView, { onEvent, searchMultipleOwners, 
   const multiple = [...multipleOwnerFindings(view), ...strays, ...hiddenKeyFindings(hiding)]
   if (searchMultipleOwners === true || multiple.length > 0) onEvent({ kind: 'step', text: 'Check for multiple slot owners...' })
   if (searchMultipleOwners === true && multiple.length + hiding.length === 0) onEvent({ kind: 'ok', text: 'No multiple owners found.' })
-  for (const { node } of hiding.filter(({ isReceiving }) => isReceiving)) onEvent({ kind: 'warning', text: `Stray keys at ${node.name} cannot be counted until its atomic migration has ended.` })
+  for (const { node } of hiding.filter(({ isMigrating }) => isMigrating)) onEvent({ kind: 'warning', text: uncountedWords(node) })
   multiple.forEach(report)
   return { findings, nodes }
 }

@@ -103,7 +103,9 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isKindMissing('valkey-9.0', 
     const lab = await startLab('redis-8.8')
     const { cluster } = lab
     for (const slot of [5461, 10_922]) await fill(cluster.nodes[1]!, slot)
-    await lab.at('a', 'debug', 'asm-trim-method', 'active', 2000)
+    // It stays a primary, and so is still trimming when its turn comes to be forgotten.
+    await lab.at('a', 'config', 'set', 'cluster-allow-replica-migration', 'no')
+    await lab.at('a', 'debug', 'asm-trim-method', 'active', 1500)
     const { code, stdout, stderr } = await trib(lab, 'del-node', cluster.ids[1]!, '--drain', '--yes')
     expect([code, await cluster.keyTotal()], stdout + stderr).toEqual([0, KEYS + 2 * COUNT])
   })
@@ -118,9 +120,10 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isKindMissing('valkey-9.0', 
       await lab.at('o', 'debug', 'slotmigration', 'prevent-pause', 1)
       await lab.at('o', 'cluster', 'migrateslots', 'slotsrange', slot, slot, 'node', lab.id('a'))
     }
-    const arrived = async (): Promise<number> => Math.max(Number(await lab.at('a', 'dbsize')), Number(await lab.at('a', 'cluster', 'countkeysinslot', slot)))
+    const arrived = async (): Promise<number> => Math.max(Number(/keys=(\d+)/.exec(String(await lab.at('a', 'info', 'keyspace')))?.[1] ?? 0), Number(await lab.at('a', 'cluster', 'countkeysinslot', slot)))
     await until('the keys have arrived', async () => (await arrived()) === KEYS)
     const checked = await trib(lab, 'check', SEARCH)
+    expect(checked.stdout.includes('cannot be counted')).toBe(kind === 'redis-8.8')
     expect([checked.code, checked.stdout]).toEqual([0, expect.stringContaining(`An atomic migration of slots ${slot} from ${cluster.address(0)} to ${cluster.address(1)} is under way`)])
     const fixed = await trib(lab, 'fix', '--yes')
     expect([fixed.code, fixed.stdout]).toEqual([0, expect.not.stringContaining('Command:')])

@@ -139,7 +139,6 @@ export class PaperNode {
     const [verb = '', ...args] = command
     switch (verb) {
       case 'MULTI':
-        this.heard.push(verb)
         session.queued = []
         return 'OK'
       case 'SHUTDOWN':
@@ -168,6 +167,8 @@ export class PaperNode {
   }
 
   private execute(queued: readonly (readonly string[])[], session: Session): Reply | undefined {
+    if (queued.every(([verb, how]) => verb === 'DBSIZE' || how === 'COUNTKEYSINSLOT')) return queued.map((one) => this.carryOut(one, session) ?? null)
+    this.heard.push('MULTI')
     // Here they are all about the cluster, and say of which slots.
     if (queued.some(([verb, how = '', ...slots]) => verb !== 'CLUSTER' || (how.endsWith('SLOTS') && slots.length === 0))) return new Error('EXECABORT Transaction discarded because of previous errors.')
     const replies = queued.map((one) => this.carryOut(one, session) ?? null)
