@@ -70,6 +70,7 @@ const OF_TRIB: Readonly<Record<TribRefusalCode, ErrorCode>> = {
   BAD_PLAN: 'BAD_REQUEST',
   NO_JOURNAL: 'NOT_FOUND',
   NOT_SYNCED: 'REFUSED',
+  KEYS_MISSING: 'REFUSED',
   NOT_REPAIRED: 'REFUSED',
 }
 

@@ -11,12 +11,13 @@ export function argumentsFor(wanted: WantedChange, seed: string, settings?: Move
   return [name, ...(settings !== undefined && MOVING.has(wanted.kind) ? settingArguments(settings) : []), ...rest]
 }
 
-function settingArguments({ migration = 'auto', keysPerSecond, replace, moveBigKeys }: MoveSettings): string[] {
+function settingArguments({ migration = 'auto', keysPerSecond, replace, moveBigKeys, allowsEviction }: MoveSettings): string[] {
   return [
     ...(migration === 'auto' ? [] : ['--migration', migration]),
     ...(keysPerSecond === undefined ? [] : ['--throttle', String(keysPerSecond)]),
     ...(replace ? ['--replace'] : []),
     ...(moveBigKeys ? ['--move-big-keys'] : []),
+    ...(allowsEviction === true ? ['--allow-eviction'] : []),
   ]
 }
 

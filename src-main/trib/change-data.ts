@@ -1,4 +1,4 @@
-import type { Following, NodeBlock, Progress } from './event.ts'
+import type { Following, NodeBlock, Progress, Verified } from './event.ts'
 import type { SlotRange } from './plan/allocate-slots.ts'
 
 /* Plain data that describes a change of a cluster. It crosses the bridge to the renderer as it is. */
@@ -90,6 +90,8 @@ export interface ChangeProgress {
   readonly awaitsSwitchOver?: boolean | undefined
   /** The last thing that it reported as done. */
   readonly result?: string | undefined
+  /** What was compared at the end. */
+  readonly verified?: Verified | undefined
   /** Why it stopped or failed. */
   readonly message: string | undefined
   /** It can be resumed or rolled back. */

@@ -122,6 +122,10 @@ export class ChangeRun {
         const { kind: _kind, ...following } = event
         return this.change({ following, moving: undefined })
       }
+      case 'verified': {
+        const { kind: _kind, ...verified } = event
+        return this.change({ verified })
+      }
       case 'ok':
         return this.change({ result: event.text })
       case 'slot-moved':

@@ -12,6 +12,8 @@ import { moveSteps } from './plan/move-steps.ts'
 import type { SlotMove } from './plan/plan-primary.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import type { NodeTimeoutStep, Step } from './plan/step.ts'
+import type { Preflight } from './preflight/moves.ts'
+import { preflightPlanned } from './preflight/operation.ts'
 import { announceEstimates } from './preview.ts'
 import { TribRefusal } from './refusal.ts'
 import { ATOMIC_SERVERS } from './mover/atomic/offered-dialect.ts'
@@ -86,11 +88,13 @@ export async function planMoves(view: ClusterView, moves: readonly SlotMove[], r
   const surveyed = await surveyMoves(view, moves)
   // Held back, because the estimates are announced first.
   const ways: TribEvent[] = []
-  const byKeys = await chooseWays(view, surveyed, request.settings, (event) => void ways.push(event))
+  const { keyByKey, warnings } = await preflightPlanned(view, moves, newcomers, request)
+  const byKeys = await chooseWays(view, surveyed, request.settings, keyByKey, (event) => void ways.push(event))
   const estimates = surveyed.map((one) => timed(one, byKeys.includes(one), request.settings))
   const names = new Map([...plannedNodes(view), ...newcomers].map((node) => [node.nodeId, formatAddress(node)]))
   announceEstimates(estimates, (nodeId) => names.get(nodeId) ?? nodeId, request.onEvent)
   for (const way of ways) request.onEvent(way)
+  for (const text of warnings) request.onEvent({ kind: 'warning', text })
   const steps = moveSteps(moves)
   if (request.settings?.moveBigKeys !== true) {
     const stopping = byKeys.find(({ bigKeys }) => bigKeys.length > 0)
@@ -106,7 +110,7 @@ export async function planMoves(view: ClusterView, moves: readonly SlotMove[], r
  * @returns the moves that will go key by key: only there does a big key block its nodes
  * @throws TribRefusal
  */
-async function chooseWays(view: ClusterView, estimates: readonly MoveEstimate[], settings = DEFAULT_MOVE_SETTINGS, onEvent: TribListener): Promise<MoveEstimate[]> {
+async function chooseWays(view: ClusterView, estimates: readonly MoveEstimate[], settings = DEFAULT_MOVE_SETTINGS, keyByKey: Preflight['keyByKey'], onEvent: TribListener): Promise<MoveEstimate[]> {
   const byKeys: MoveEstimate[] = []
   for (const estimate of estimates) {
     const { move } = estimate
@@ -116,7 +120,7 @@ async function chooseWays(view: ClusterView, estimates: readonly MoveEstimate[],
       byKeys.push(estimate)
       continue
     }
-    const { way, why } = await chooseWay(move, source, target, settings)
+    const { way, why } = await chooseWay(move, source, target, settings, keyByKey)
     if (way === 'keys' && settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
     if (way === 'keys') byKeys.push(estimate)
     const command = way === 'keys' ? undefined : ATOMIC_SERVERS[way].command
@@ -191,6 +195,8 @@ function stepWords(steps: readonly Step[]): string {
 export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     refuseStale(plan, view)
+    const moves = plan.steps.flatMap((step) => (step.do === 'move-slots' && plan.kind !== 'fix' ? [{ ...step, slots: slotsOf(step.ranges) }] : []))
+    for (const text of (await preflightPlanned(view, moves, plan.nodes, request)).warnings) request.onEvent({ kind: 'warning', text })
     if (request.isDryRun === true) {
       announceDryRun(plan, request.onEvent)
       return 'planned'

@@ -54,6 +54,28 @@ export interface Following {
   readonly behindMs: number
 }
 
+/** What the verification of an operation has compared, before and after. */
+export interface Verified {
+  /** False if keys are gone of which the servers can't show that they expired or that clients deleted them. */
+  readonly isComplete: boolean
+  readonly keysBefore: number
+  readonly keysAfter: number
+  /** Slots that had keys. Each was counted. */
+  readonly slotCount: number
+  readonly nodes: readonly { readonly address: string; readonly keysBefore: number; readonly keysAfter: number }[]
+  /** Keys that were looked up by name, for their type and expiry. */
+  readonly sampleCount: number
+  readonly types: readonly string[]
+  /** Function libraries; undefined if this user may not list them. */
+  readonly libraryCount?: number | undefined
+  /** By how many keys slots have shrunk. Keys that clients have added to other slots don't make up for them. */
+  readonly fewerCount: number
+  /** What the servers have counted meanwhile; undefined if this user may not ask. */
+  readonly meanwhile?: { readonly expired: number; readonly evicted: number; readonly deletingCommands: number } | undefined
+  /** Keys that an earlier verification of this operation found missing. */
+  readonly writtenOffCount: number
+}
+
 /** What happens while a subcommand runs, in order. `linesOf` in transcript/ turns it into redis-trib's lines. */
 export type TribEvent =
   | { readonly kind: 'step'; readonly text: string }
@@ -80,8 +102,9 @@ export type TribEvent =
   | { readonly kind: 'migration'; readonly source: string; readonly target: string; readonly ranges: readonly SlotRange[]; readonly state: string; readonly message: string }
   /** A slot is at its new primary, or its stray keys are where they belong. */
   | { readonly kind: 'slot-moved'; readonly slot: number; readonly source: string; readonly target: string; readonly keyCount: number }
-  /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. */
-  | { readonly kind: 'deletion'; readonly node: string; readonly seenAt: string; readonly keys: readonly Bytes[] }
+  /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. It takes one DEL each, unless `commandCount` says otherwise. */
+  | { readonly kind: 'deletion'; readonly node: string; readonly seenAt: string; readonly keys: readonly Bytes[]; readonly commandCount?: number }
+  | ({ readonly kind: 'verified' } & Verified)
   | ({ readonly kind: 'progress' } & Progress)
   | ({ readonly kind: 'following' } & Following)
   /** The journal of the operation that starts now. Resume and rollback take its id. */

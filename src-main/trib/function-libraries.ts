@@ -51,3 +51,14 @@ function fieldOf(library: RespValue, name: string): Bytes {
 export function notIn(some: Libraries, others: Libraries): Bytes[] {
   return [...some.keys()].filter((name) => others.get(name) !== some.get(name))
 }
+
+/** The same, for whoever can do without: none at a server that has no functions, and undefined if this user may not list them. @throws ConnectFailure */
+export async function librariesIfListed(node: TribNode): Promise<Libraries | undefined> {
+  try {
+    const libraries = await librariesOf(node)
+    return 'unsupported' in libraries ? new Map() : libraries
+  } catch (error) {
+    if (error instanceof TribRefusal) return undefined
+    throw error
+  }
+}

@@ -31,6 +31,8 @@ export type TribRefusalCode =
   | 'MOVE_FAILED'
   /** The target's memory is full, or it cannot read the source's keys. */
   | 'TARGET_REFUSES'
+  /** The verification found that keys are gone, or out of the clients' reach. */
+  | 'KEYS_MISSING'
   /** Another operation is changing this cluster. */
   | 'LOCKED'
   | 'BAD_PLAN'

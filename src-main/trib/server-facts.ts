@@ -31,7 +31,15 @@ export interface ServerFacts {
   readonly keepsDoubts: boolean
   /** Whether it is an embedded node. */
   readonly isOurs: boolean
+  /** Make and version, as `Valkey 9.0.3`. Undefined if INFO is forbidden. */
+  readonly release: string | undefined
+  /** The same, if it is newer than any server that the tests run. */
+  readonly untestedName: string | undefined
 }
+
+/** The first versions that the tests don't run. */
+const UNTESTED_REDIS = 8_009_000
+const UNTESTED_VALKEY = 9_002_000
 
 /** Servers where a script can open a slot as a client can: Redis, which has no server_name, and our own nodes. */
 const NAMES: ReadonlySet<string | undefined> = new Set([undefined, 'redis', 'slotscope'])
@@ -55,18 +63,26 @@ export function readServerFacts(infoServer: string): ServerFacts {
   const fields = parseInfoFields(infoServer)
   const isFork = [...fields.keys()].some((field) => field.endsWith('_version') && !VERSIONS.has(field))
   const isRedisOrOurs = fields.has('redis_version') && NAMES.has(fields.get('server_name')) && !isFork
-  const isOldValkey = (versionNumber(fields.get('valkey_version')) ?? Infinity) < 9_000_000
   const redisVersion = versionNumber(fields.get('redis_version'))
+  const valkeyVersion = versionNumber(fields.get('valkey_version'))
+  const isUntested = valkeyVersion === undefined ? (redisVersion ?? 0) >= UNTESTED_REDIS : valkeyVersion >= UNTESTED_VALKEY
   return {
+    release: releaseOf(fields),
+    untestedName: isUntested ? releaseOf(fields) : undefined,
     redisVersion,
     runId: fields.get('run_id'),
-    opensSlotsInScripts: isRedisOrOurs,
+    opensSlotsInScripts: isRedisOrOurs && !isUntested,
     waitsForReplicas: !isRedisOrOurs,
-    dropsStrays: !isRedisOrOurs && !isOldValkey,
+    dropsStrays: !isRedisOrOurs && (valkeyVersion ?? Infinity) >= 9_000_000,
     takesUnclaimedImports: !isRedisOrOurs,
     keepsDoubts: redisVersion !== undefined && redisVersion >= 7_000_012 && redisVersion <= 7_002_001,
     isOurs: fields.get('server_name') === 'slotscope',
   }
+}
+
+function releaseOf(fields: ReadonlyMap<string, string>): string | undefined {
+  if (fields.has('valkey_version')) return `Valkey ${fields.get('valkey_version')}`
+  return fields.has('redis_version') ? `${fields.get('server_name') ?? 'Redis'} ${fields.get('redis_version')}` : undefined
 }
 
 function versionNumber(text: string | undefined): number | undefined {

@@ -1,4 +1,4 @@
-import { appendFileSync, closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs'
+import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
@@ -33,4 +33,11 @@ export function keepLibrariesAside(libraries: readonly NamedCode[], folder: stri
   appendFileSync(join(folder, LIBRARY_FILE), libraryLines(libraries), { mode: 0o600, flush: true })
   // A folder counts as a backup by its key files.
   appendFileSync(join(folder, keyFileName('aside', 0)), '', { mode: 0o600 })
+}
+
+/** A folder for one attempt. In the folder of an earlier one, the values that it saves would hide the original ones. */
+export function unusedFolder(folder: string): string {
+  let path = folder
+  for (let attempt = 2; existsSync(path); attempt++) path = `${folder}-${attempt}`
+  return path
 }

@@ -179,6 +179,7 @@ export function moveSettings(options: ReadonlyMap<string, string>): MoveSettings
     keysPerSecond: numberOption(options, 'throttle', 1, 100_000_000),
     moveBigKeys: options.has('move-big-keys'),
     migration: migrationChoice(options),
+    allowsEviction: options.has('allow-eviction') || undefined,
   }
 }
 

@@ -62,6 +62,8 @@ export const RENEW_TTL = own('renew-ttl', false, 'give each key the time to live
 export const FORCE = own('force', false, 'do not wait for the primary')
 export const TAKEOVER = own('takeover', false, 'do not ask the other primaries either')
 export const MOVE_BIG_KEYS = own('move-big-keys', false, 'move keys that stop their node for longer than a quarter of the node timeout')
+export const ALLOW_EVICTION = own('allow-eviction', false, 'go on although a node that gets keys has to evict others')
+export const ACCEPT_MISSING_KEYS = own('accept-missing-keys', false, 'go on without the keys that the verification found missing')
 export const THROTTLE = own('throttle', true, 'at most this many keys a second')
 export const MIGRATION = own('migration', true, 'how slots move: atomic (as a whole), keys (key by key) or auto (default: as a whole if both nodes can)')
 /** Redis's primaries accept no writes for up to 5 s after they have joined (CLUSTER_WRITABLE_DELAY, CLUSTER_MAX_REJOIN_DELAY). */
@@ -74,7 +76,7 @@ export const JOURNAL_DIR = own('journal-dir', true, 'where journals and locks ar
 /** Options of every subcommand that changes a cluster. */
 export const CHANGE_OPTIONS: readonly OptionSpec[] = [YES, DRY_RUN, PLAN_OUT, PLAN, JOURNAL_DIR]
 /** Options of every subcommand that moves slots. */
-export const MOVE_OPTIONS: readonly OptionSpec[] = [...CHANGE_OPTIONS, TIMEOUT, PIPELINE, REPLACE, MOVE_BIG_KEYS, THROTTLE, MIGRATION]
+export const MOVE_OPTIONS: readonly OptionSpec[] = [...CHANGE_OPTIONS, TIMEOUT, PIPELINE, REPLACE, MOVE_BIG_KEYS, THROTTLE, MIGRATION, ALLOW_EVICTION]
 
 /** Options of every subcommand. */
 export const COMMON_OPTIONS: readonly OptionSpec[] = [

@@ -5,14 +5,14 @@ import { givenJournalPlace, moveSettings, UsageError } from './arguments.ts'
 import * as option from './options.ts'
 import type { Subcommand } from './subcommand.ts'
 
-const MOVE_SETTINGS = [option.THROTTLE, option.PIPELINE, option.TIMEOUT, option.REPLACE, option.MOVE_BIG_KEYS, option.MIGRATION]
-const OPTIONS = [...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS]
+const MOVE_SETTINGS = [option.THROTTLE, option.PIPELINE, option.TIMEOUT, option.REPLACE, option.MOVE_BIG_KEYS, option.MIGRATION, option.ALLOW_EVICTION]
+const OPTIONS = [option.YES, ...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS]
 
 export const resumeCommand: Subcommand = {
   name: 'resume',
   operands: '[operation]',
   summary: 'Continues an interrupted operation; without a name, lists them.',
-  options: [option.YES, ...OPTIONS],
+  options: [...OPTIONS, option.ACCEPT_MISSING_KEYS],
   async run(session) {
     const [operationId] = session.args.operands
     if (operationId === undefined) return showUnfinished(session)
@@ -52,6 +52,7 @@ function runRequest(session: TribSession): Parameters<typeof resumeOperation>[1]
     onEvent: session.onEvent,
     signal: session.signal,
     restartNode: session.restartNode,
+    acceptsMissingKeys: session.has('accept-missing-keys'),
   }
 }
 

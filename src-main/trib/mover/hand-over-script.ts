@@ -4,6 +4,8 @@ import type { Bytes } from '../../engine/bytes.ts'
 export const NOTHING_DONE = 'NOTHINGDONE'
 /** In an error: the node got its first key with an expiry after the keys were read. */
 export const TTLS_CAME = 'keys were given a time to live'
+/** Lua passes only so many arguments. */
+export const KEYS_IN_ONE_DEL = 1000
 /** Before Redis 5, a script that has read the time may only write if its writes are replicated instead of the script itself. */
 const EFFECTS_NEEDED = `if not redis.replicate_commands() then return redis.error_reply('${NOTHING_DONE} effects replication is needed') end`
 
@@ -18,8 +20,8 @@ local opened = redis.pcall('CLUSTER', 'SETSLOT', slot, 'MIGRATING', owner)
 if opened.err then return redis.error_reply('${NOTHING_DONE} ' .. opened.err) end
 redis.call('CLUSTER', 'SETSLOT', slot, 'STABLE')
 local deleted = 0
-for first = 1, #keys, 1000 do
-  local reply = redis.pcall('DEL', unpack(keys, first, math.min(first + 999, #keys)))
+for first = 1, #keys, ${KEYS_IN_ONE_DEL} do
+  local reply = redis.pcall('DEL', unpack(keys, first, math.min(first + ${KEYS_IN_ONE_DEL - 1}, #keys)))
   if type(reply) == 'number' then deleted = deleted + reply elseif deleted == 0 then return redis.error_reply('${NOTHING_DONE} ' .. reply.err) end
 end
 redis.call('CLUSTER', 'SETSLOT', slot, 'MIGRATING', owner)

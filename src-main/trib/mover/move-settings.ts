@@ -16,6 +16,8 @@ export interface MoveSettings {
   readonly migration?: MigrationChoice | undefined
   /** Also move keys that will block their node for longer than a quarter of the node timeout. */
   readonly moveBigKeys: boolean
+  /** Go on although a node that gets keys evicts others to make room. */
+  readonly allowsEviction?: boolean | undefined
 }
 
 export const DEFAULT_MOVE_SETTINGS: MoveSettings = { migrateTimeoutMs: 60_000, replace: false, moveBigKeys: false }

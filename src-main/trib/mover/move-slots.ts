@@ -18,7 +18,7 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
   const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
   await refuseLosingStrays(move, source, context)
   await waitUntilReady(move, context)
-  const { way, why } = await chooseWay(move, source, target, context.settings)
+  const { way, why } = await chooseWay(move, source, target, context.settings, context.keyByKey)
   if (way !== 'keys') {
     const outcome = await (await AtomicMover.prepare(move, context, way)).run()
     if (outcome === 'moved') return

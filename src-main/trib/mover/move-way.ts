@@ -18,9 +18,10 @@ export interface ChosenWay {
 
 /**
  * Chooses the way for one move, by what the user asked for, what both nodes offer, and the current state of the slots.
+ * @param keyByKey what the preflight found, by slot
  * @throws TribRefusal, ConnectFailure
  */
-export async function chooseWay(move: SlotMove, source: TribNode, target: TribNode, settings: MoveSettings): Promise<ChosenWay> {
+export async function chooseWay(move: SlotMove, source: TribNode, target: TribNode, settings: MoveSettings, keyByKey?: ReadonlyMap<number, string>): Promise<ChosenWay> {
   await refuseMissingDatabases(source, target)
   const byKeys = (why: string): ChosenWay => ({ way: 'keys', why })
   if (settings.migration === 'keys') return byKeys('Moving key by key was asked for (--migration keys).')
@@ -36,5 +37,7 @@ export async function chooseWay(move: SlotMove, source: TribNode, target: TribNo
   const owned = new Set(slotsOf(views[1]!.myself.slotRanges))
   const strays = await countKeys(target, move.slots.filter((slot) => !owned.has(slot)))
   if (strays.some((count) => count > 0)) return byKeys(`${target.name} has keys of these slots already.`)
+  const obstacle = move.slots.map((slot) => keyByKey?.get(slot)).find((why) => why !== undefined)
+  if (obstacle !== undefined) return byKeys(obstacle)
   return { way: dialect, why: '' }
 }

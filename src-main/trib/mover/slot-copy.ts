@@ -5,7 +5,7 @@ import type { TribListener } from '../event.ts'
 import { dropCopies, dropOwnCopies, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { fingerprintOf } from './fingerprint.ts'
-import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, NOTHING_DONE, TTLS_CAME } from './hand-over-script.ts'
+import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, KEYS_IN_ONE_DEL, NOTHING_DONE, TTLS_CAME } from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
 import { countSelected, keysInSlots, PATIENT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
@@ -198,7 +198,7 @@ export class SlotCopy {
       throw error
     })
     // The list of keys is only made if somebody reads it.
-    if (reply.type === 'integer') onEvent({ kind: 'deletion', node: source.name, seenAt: target.name, get keys() { return [...keys()] } })
+    if (reply.type === 'integer') onEvent({ kind: 'deletion', node: source.name, seenAt: target.name, commandCount: Math.ceil(Number(reply.value) / KEYS_IN_ONE_DEL), get keys() { return [...keys()] } })
     return reply
   }
 

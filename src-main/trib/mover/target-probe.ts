@@ -1,5 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import { tagOf } from '../slot-tag.ts'
 import { TribRefusal } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -39,9 +39,4 @@ export async function tryTarget(source: TribNode, target: TribNode, slot: number
   if (reply.type === 'error' && isLastingRefusal(reply.message)) throw refuseTarget(target, reply.message)
   // Looking up an expired key removes it.
   while ((await whatIsThere(target, [name])).length > 0);
-}
-
-/** The smallest number whose decimal digits, as a hash tag, give this slot. */
-function tagOf(slot: number): string {
-  for (let i = 0; ; i++) if (keySlot(String(i)) === slot) return String(i)
 }

@@ -44,8 +44,8 @@ export class Executor {
       else if (this.past?.done.has(at) !== true) await this.perform(at)
       at += Math.max(1, moves.length)
     }
-    await this.verify()
-    this.journal.append({ record: 'end', outcome: 'done' })
+    await this.checkSteps()
+    await this.end('done')
     for (const step of this.steps) endStep(step)
   }
 
@@ -61,7 +61,14 @@ export class Executor {
       this.journal.append({ record: 'undone', step: index })
       this.tell('step-undone', index)
     }
-    this.journal.append({ record: 'end', outcome: 'rolled-back' })
+    await this.end('rolled-back')
+  }
+
+  /** The journal ends only when the keys have been verified. Until then the operation can be resumed, which verifies them again. */
+  private async end(outcome: 'done' | 'rolled-back'): Promise<void> {
+    const verified = await this.failing(this.steps.length - 1, async () => this.context.verification?.finish())
+    this.journal.append({ record: 'end', outcome, ...(verified && { verified }) })
+    if (verified !== undefined) this.context.onEvent({ kind: 'verified', ...verified })
   }
 
   /** Settles the neighbouring moves before the last of them is undone. They ran side by side, so several may have been stopped halfway. */
@@ -95,7 +102,7 @@ export class Executor {
     this.tell('step-done', index)
   }
 
-  private async verify(): Promise<void> {
+  private async checkSteps(): Promise<void> {
     for (const [index, step] of this.steps.entries()) {
       if (!isLastWord(this.steps, index)) continue
       const lack = await lackOfStep(step, this.stepContext(index))
@@ -103,9 +110,9 @@ export class Executor {
     }
   }
 
-  private async failing(index: number, act: () => Promise<void>): Promise<void> {
+  private async failing<T>(index: number, act: () => Promise<T>): Promise<T> {
     try {
-      await act()
+      return await act()
     } catch (error) {
       const refusal = asRefusal(error)
       this.journal.append({ record: 'failed', step: index, message: refusal instanceof Error ? refusal.message : String(refusal) })

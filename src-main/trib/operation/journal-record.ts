@@ -1,3 +1,4 @@
+import type { Verified } from '../event.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -33,7 +34,7 @@ export type JournalRecord =
   | { readonly record: 'undone'; readonly step: number }
   | { readonly record: 'failed'; readonly step: number; readonly message: string }
   /** `at` is ISO 8601; earlier releases did not write it. */
-  | { readonly record: 'end'; readonly outcome: 'done' | 'rolled-back'; readonly at?: string }
+  | { readonly record: 'end'; readonly outcome: 'done' | 'rolled-back'; readonly at?: string; readonly verified?: Verified }
 
 /** Which node gets copies, and in which of its runs their owner was at the time (`run_id`, if it tells). */
 export interface CopiesMark {
@@ -70,6 +71,8 @@ export interface JournalState {
   readonly endedAt: string | undefined
   /** Why it stopped last. */
   readonly failure: string | undefined
+  /** Undefined if it has not ended, touched no key, or was ended by an earlier release. */
+  readonly verified?: Verified | undefined
 }
 
 /** Reads a journal. A last line that was cut short by a crash is ignored. Undefined if there is no header. */
@@ -86,6 +89,7 @@ export function readJournalText(text: string): JournalState | undefined {
   let outcome: JournalState['outcome']
   let endedAt: string | undefined
   let failure: string | undefined
+  let verified: Verified | undefined
   for (const line of lines.slice(1)) {
     const record = parse<JournalRecord>(line)
     switch (record?.record) {
@@ -105,6 +109,12 @@ export function readJournalText(text: string): JournalState | undefined {
         break
       case 'resumed':
         failure = undefined
+        if (!isRollingBack) break
+        // A rollback that was refused may have moved some slots back, so all moves are looked at again.
+        for (const [index, step] of header.plan.steps.entries()) if (step.do === 'move-slots' || undone.has(index)) done.delete(index)
+        undone.clear()
+        copies.clear()
+        isRollingBack = false
         break
       case 'rolling-back':
         isRollingBack = true
@@ -118,10 +128,11 @@ export function readJournalText(text: string): JournalState | undefined {
       case 'end':
         outcome = record.outcome
         endedAt = record.at
+        verified = record.verified
         break
     }
   }
-  return { header, begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, failure }
+  return { header, begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, failure, verified }
 }
 
 function parse<T>(line: string): T | undefined {

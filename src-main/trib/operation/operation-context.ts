@@ -1,4 +1,4 @@
-import type { TribListener } from '../event.ts'
+import type { TribListener, Verified } from '../event.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
@@ -18,6 +18,11 @@ export interface MoveVerification {
   firstBatch(move: SlotMove): Promise<readonly number[]>
   /** Call it when slots have been handed over. @throws TribRefusal if keys of them are missing */
   afterBatch(move: SlotMove): Promise<void>
+}
+
+export interface OperationVerification extends MoveVerification {
+  /** Call it after the last step. @throws TribRefusal KEYS_MISSING */
+  finish(): Promise<Verified>
 }
 
 /** What every step of an operation may use. */
@@ -40,8 +45,10 @@ export interface OperationContext {
   readonly restartNode?: RestartNode | undefined
   /** Where values are saved that are deleted at a node and that no other node has. Undefined for operations without a journal. */
   readonly asideFolder?: string | undefined
-  /** Undefined for operations without a journal. */
-  readonly verification?: MoveVerification | undefined
+  /** Undefined for operations that touch no key, or have no journal. */
+  readonly verification?: OperationVerification | undefined
+  /** By slot: why the preflight does not let it move as a whole. */
+  readonly keyByKey?: ReadonlyMap<number, string> | undefined
 }
 
 export interface StepContext extends OperationContext {

@@ -5,9 +5,13 @@ import { stepWords } from '../plan/step-words.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
+import type { Preflight } from '../preflight/moves.ts'
+import { preflightOperation } from '../preflight/operation.ts'
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { reachable } from '../verify/holders.ts'
+import { verifying } from '../verify/verification.ts'
 import { ArrivingKeys } from './arriving-keys.ts'
 import { markConnections } from './connection-marks.ts'
 import { Executor } from './executor.ts'
@@ -37,6 +41,8 @@ export interface RunRequest extends TribAccess, JournalPlace {
   readonly sentinelAccess?: TribAccess | undefined
   /** True is yes, false is another answer, and undefined means that nobody will answer. */
   readonly askSwitchOver?: (() => Promise<boolean | undefined>) | undefined
+  /** For resume: go on without the keys that the verification found missing. */
+  readonly acceptsMissingKeys?: boolean | undefined
 }
 
 /**
@@ -47,9 +53,13 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
   const settings = request.settings ?? DEFAULT_MOVE_SETTINGS
   const operationId = newOperationId(plan.kind)
   await withCluster(plan, operationId, settings, request, async (context) => {
-    const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
-    request.onEvent({ kind: 'journal', operationId, path: journal.path })
-    await closing(journal, () => new Executor(plan.steps, journal, context).run())
+    // Its warnings were shown with the plan.
+    const { keyByKey } = await preflightOperation(plan, 'forward', context)
+    await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false }, 'done', { ...context, keyByKey }, async (checked) => {
+      const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
+      request.onEvent({ kind: 'journal', operationId, path: journal.path })
+      await closing(journal, () => new Executor(plan.steps, journal, checked).run())
+    })
   })
 }
 
@@ -78,10 +88,14 @@ export async function resumeOperation(operationId: string, request: RunRequest):
   const folder = folderOfJournal(request, operationId)
   const { header } = resumable(operationId, folder)
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
-    resumable(operationId, folder)
-    const { journal, state } = Journal.reopen(folder, operationId)
-    journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
-    await closing(journal, () => new Executor(header.plan.steps, journal, context, state).run())
+    const past = resumable(operationId, folder)
+    if (past.isRollingBack) await refuseHalfUndone(past, context)
+    const keyByKey = await preflightAgain(past, 'forward', context)
+    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, keyByKey }, async (checked) => {
+      const { journal } = Journal.reopen(folder, operationId)
+      journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
+      await closing(journal, () => new Executor(header.plan.steps, journal, checked, findJournal(folder, operationId)).run())
+    })
   })
 }
 
@@ -93,17 +107,44 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   const folder = folderOfJournal(request, operationId)
   const { header } = reversible(operationId, folder)
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
-    reversible(operationId, folder)
-    const { journal, state } = Journal.reopen(folder, operationId)
-    journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
-    await closing(journal, () => new Executor(header.plan.steps, journal, context, state).rollBack())
+    const keyByKey = await preflightAgain(reversible(operationId, folder), 'back', context)
+    // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
+    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey }, async (checked) => {
+      const { journal, state } = Journal.reopen(folder, operationId)
+      journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
+      await closing(journal, () => new Executor(header.plan.steps, journal, checked, state).rollBack())
+    })
   })
+}
+
+/** A refusal leaves the journal as it is, so the other direction stays open. */
+async function preflightAgain(past: JournalState, direction: 'forward' | 'back', context: OperationContext): Promise<Preflight['keyByKey']> {
+  const { plan, operationId } = past.header
+  try {
+    const { keyByKey, warnings } = await preflightOperation(plan, direction, context, past)
+    if (direction === 'forward') for (const text of warnings) context.onEvent({ kind: 'warning', text })
+    return keyByKey
+  } catch (error) {
+    throw withAdvice(error, { operationId })
+  }
+}
+
+/** A rollback that has failed can be given up, if it has undone nothing but moves and has left no slot open. */
+async function refuseHalfUndone({ header: { plan, operationId }, undone }: JournalState, { nodes }: OperationContext): Promise<void> {
+  const views = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
+  const isOpen = views.some(({ myself }) => myself.migrating.length + myself.importing.length > 0)
+  if (isOpen || [...undone].some((index) => plan.steps[index]!.do !== 'move-slots')) throw beingRolledBack(operationId)
+}
+
+function beingRolledBack(operationId: string): TribRefusal {
+  return new TribRefusal('BAD_PLAN', [`[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`])
 }
 
 /** Checked again once the nodes are locked, because another process may have ended the operation meanwhile. */
 function resumable(operationId: string, folder: string): JournalState {
   const state = unfinished(operationId, folder)
-  if (state.isRollingBack) throw new TribRefusal('BAD_PLAN', [`[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`])
+  const isOfMoves = state.header.plan.steps.some((step) => step.do === 'move-slots')
+  if (state.isRollingBack && (state.failure === undefined || !isOfMoves)) throw beingRolledBack(operationId)
   return state
 }
 
@@ -143,7 +184,7 @@ async function withCluster(plan: OperationPlan, operationId: string, settings: M
     const hear = (event: TribEvent): void => {
       arriving.note(event)
       if (event.kind === 'step-begun') log.note(`Step ${event.index + 1} of ${event.stepCount}: ${stepWords(event.step, (nodeId) => nodes.nameOf(nodeId))}`)
-      else if (event.kind === 'step-undone' || event.kind === 'warning') for (const line of linesOf(event)) log.note(line)
+      else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified') for (const line of linesOf(event)) log.note(line)
       onEvent(event)
     }
     const context = { nodes, access: { credentials, tls, path }, sourceAccess, sentinelAccess, askSwitchOver, settings, meter, onEvent: hear, signal, operationId, restartNode, asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId) }
@@ -163,7 +204,7 @@ async function withCluster(plan: OperationPlan, operationId: string, settings: M
 }
 
 /** Adds how to go on. The user must know, whatever stopped the operation. */
-function withAdvice(error: unknown, { operationId }: Journal): unknown {
+function withAdvice(error: unknown, { operationId }: Pick<Journal, 'operationId'>): unknown {
   const refusal = asRefusal(error)
   if (!(refusal instanceof TribRefusal)) return refusal
   return new TribRefusal(refusal.code, [...refusal.lines, `      To continue: slotscope trib resume ${operationId}`, `      To undo:     slotscope trib rollback ${operationId}`], operationId)

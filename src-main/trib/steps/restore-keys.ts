@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs'
 import { filesToRestore } from '../backup/files-to-restore.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
+import { unusedFolder } from '../backup/keep-aside.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
 import { librariesToRestore } from '../backup/library-file.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
@@ -23,11 +23,4 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
   async undo(_step, { onEvent }) {
     onEvent({ kind: 'warning', text: 'Clients may have changed the restored keys, so they stay.' })
   },
-}
-
-/** A second attempt overwrites what the first one restored. In the same folder, those values would hide the original ones. */
-function unusedFolder(folder: string): string {
-  let path = folder
-  for (let attempt = 2; existsSync(path); attempt++) path = `${folder}-${attempt}`
-  return path
 }

@@ -2,6 +2,7 @@ import type { NodeBlock, Progress, TribEvent } from '../event.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
 import { counted } from './counted.ts'
+import { verifiedLines } from './verified-lines.ts'
 
 /** An event as redis-trib would print it, line by line, without colours. */
 export function linesOf(event: TribEvent): string[] {
@@ -15,6 +16,8 @@ export function linesOf(event: TribEvent): string[] {
       return [`[OK] ${event.text}`]
     case 'warning':
       return [`[WARNING] ${event.text}`]
+    case 'verified':
+      return verifiedLines(event)
     case 'planned-node':
       return plannedLines(event)
     case 'node':

@@ -1,0 +1,69 @@
+import type { Bytes } from '../engine/bytes.ts'
+import { keySlot } from '../engine/key-slot.ts'
+import { replyBytes } from '../engine/resp/reply-value.ts'
+import { inEachDatabase } from './databases.ts'
+import { countSelected, keysInSlots, PATIENT_MS } from './mover/slot-commands.ts'
+import type { TribNode } from './trib-node.ts'
+
+/** A key as a node showed it. */
+export interface SampledKey {
+  readonly database: number
+  readonly key: Bytes
+  /** The reply to TYPE; `none` if the node has no such key, or one that has expired. */
+  readonly type: Bytes
+  /** When it expires, in Unix milliseconds by this machine's clock; undefined for never. */
+  readonly endsAtMs?: number | undefined
+}
+
+/**
+ * Keys that are spread evenly over those which a node has of some slots; all of them, if there are no more than `most` in a database.
+ * Keys that this user may not read are left out.
+ * @param counts how many keys the node has of each slot
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function sampleKeys(node: TribNode, counts: ReadonlyMap<number, number>, most: number): Promise<SampledKey[]> {
+  const databases = counts.size === 0 ? [] : await inEachDatabase(node)
+  const slots = [...counts.keys()]
+  const sample: SampledKey[] = []
+  for (const database of databases) {
+    const shares = sharesOf(databases.length === 1 ? [...counts.values()] : await countSelected(database, slots), most)
+    const names = await keysInSlots(database, slots.filter((_, i) => shares[i]! > 0), shares.filter((share) => share > 0))
+    sample.push(...(await lookAtKeys(database, names.flat())).filter((one) => one !== undefined))
+  }
+  return sample
+}
+
+/** Divides `most` in proportion to the counts. What rounding leaves of one is added to the next. */
+function sharesOf(counts: readonly number[], most: number): number[] {
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  if (total <= most) return [...counts]
+  let passed = 0
+  return counts.map((count) => {
+    const before = Math.ceil((passed * most) / total)
+    passed += count
+    return Math.ceil((passed * most) / total) - before
+  })
+}
+
+/**
+ * Type and expiry of keys in the node's selected database. Undefined for a key for which the node redirects clients or refuses to answer.
+ * @param importedSlots slots in which the node shows a key only after ASKING
+ * @throws ConnectFailure
+ */
+export async function lookAtKeys(node: TribNode, keys: readonly Bytes[], importedSlots: ReadonlySet<number> = new Set()): Promise<(SampledKey | undefined)[]> {
+  if (keys.length === 0) return []
+  const questions = keys.flatMap((key) => [['TYPE', key], ['PTTL', key]].flatMap((question) => (importedSlots.has(keySlot(key)) ? [['ASKING'], question] : [question])))
+  const replies = (await node.sendAll(questions, PATIENT_MS)).filter((_, i) => questions[i]![0] !== 'ASKING')
+  const nowMs = Date.now()
+  return keys.map((key, i) => {
+    const [type, ttl] = [replies[2 * i]!, replies[2 * i + 1]!]
+    if (type.type === 'error' || ttl.type !== 'integer') return undefined
+    const ttlMs = Number(ttl.value)
+    return { database: node.database, key, type: ttlMs === -2 ? 'none' : (replyBytes(type) ?? 'none'), endsAtMs: ttlMs >= 0 ? nowMs + ttlMs : undefined }
+  })
+}
+
+/** How many keys a node has of each of these slots; only slots with keys. */
+export function countsBySlot(slots: readonly number[], counts: readonly number[]): Map<number, number> {
+  return new Map(slots.flatMap((slot, i) => (counts[i]! > 0 ? [[slot, counts[i]!] as const] : [])))
+}

@@ -1,0 +1,122 @@
+import { librariesIfListed, notIn } from '../function-libraries.ts'
+import { countsBySlot } from '../key-sample.ts'
+import type { MoveSettings } from '../mover/move-settings.ts'
+import { commonDialect } from '../mover/atomic/offered-dialect.ts'
+import { countKeys } from '../mover/slot-commands.ts'
+import { readNodeKeys } from '../node-keys.ts'
+import { serverFacts } from '../server-facts.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+import { modulesLacking, payloadsOf, readabilityAt, refuseUnreadable } from './readable.ts'
+import { refuseWithoutRoom, roomAt, sizeOfKeys } from './room.ts'
+
+/** Slots that are about to move, with the nodes that have the two roles now. */
+export interface ComingMove {
+  readonly source: TribNode
+  readonly target: TribNode
+  readonly slots: readonly number[]
+  /** It joins as part of the same plan, and gets the cluster's functions then. */
+  readonly isNewcomer?: boolean | undefined
+}
+
+/** What the preflight found that is no reason to refuse. */
+export interface Preflight {
+  /** By slot: why it must not move as a whole. */
+  readonly keyByKey: ReadonlyMap<number, string>
+  readonly warnings: readonly string[]
+}
+
+/** An atomic import ignores `maxmemory`, and a size is only an estimate. Above this share of the room, the target is asked key by key. */
+const SAFE_SHARE_OF_ROOM = 0.5
+
+/**
+ * Asks the servers whether these moves can be done without losing a key. Changes nothing.
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function preflightMoves(moves: readonly ComingMove[], settings: MoveSettings): Promise<Preflight> {
+  const keyByKey = new Map<number, string>()
+  const warnings = new Set<string>()
+  const take = (some: readonly ComingMove[], { obstacle, warning }: Finding): void => {
+    if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
+    if (warning !== undefined) warnings.add(warning)
+  }
+  for (const move of moves) for (const check of [checkVersion, checkTypes, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
+    take(own, await checkRoom(target, own, settings))
+    take(own, await checkTotal(target, own))
+  }
+  return { keyByKey, warnings: [...warnings] }
+}
+
+interface Finding {
+  /** Why the slots must not move as a whole. */
+  readonly obstacle?: string | undefined
+  readonly warning?: string | undefined
+}
+
+async function checkVersion({ source, target }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+  for (const node of [source, target]) {
+    const { untestedName } = await serverFacts(node)
+    if (untestedName === undefined) continue
+    const fact = `${node.name} runs ${untestedName}, which is newer than any server that trib was tested on.`
+    return migration === 'atomic' ? { warning: fact } : { obstacle: fact, warning: `${fact} Keys move one by one, by MIGRATE.` }
+  }
+  return {}
+}
+
+/** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */
+async function checkTypes({ source, target, slots }: ComingMove): Promise<Finding> {
+  const [isAlike, lacking] = await Promise.all([areAlike(source, target), modulesLacking(source, target)])
+  if (isAlike && (lacking ?? []).length === 0) return {}
+  const counts = countsBySlot(slots, await countKeys(source, slots))
+  const payloads = await payloadsOf(source, counts)
+  const found = counts.size > 0 ? await refuseUnreadable(target, payloads, source.name) : await readabilityAt(target, payloads)
+  if (found === 'readable' && lacking?.length === 0) return {}
+  const obstacle = `${target.name} may not be able to load every key of ${source.name}.`
+  return { obstacle, warning: (lacking ?? []).length === 0 ? undefined : `${target.name} lacks modules that ${source.name} has: ${lacking!.map(keyText).join(', ')}. A key of their types will stop the move.` }
+}
+
+async function checkWayBack({ source, target }: ComingMove): Promise<Finding> {
+  if (await areAlike(source, target)) return {}
+  if (typeof (await readabilityAt(source, await payloadsOf(target, new Map()))) === 'string') return {}
+  return { warning: `This move cannot be rolled back: ${source.name} cannot load keys from ${target.name}, which is newer.` }
+}
+
+async function areAlike(source: TribNode, target: TribNode): Promise<boolean> {
+  const [own, other] = await Promise.all([serverFacts(source), serverFacts(target)])
+  return own.release !== undefined && own.release === other.release
+}
+
+/** An atomic migration of Redis replaces the target's libraries with the source's. */
+async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promise<Finding> {
+  if (isNewcomer === true) return {}
+  const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
+  const different = own === undefined || there === undefined ? [] : notIn(own, there)
+  if (different.length === 0) return {}
+  const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
+  return { warning, obstacle: different.some((name) => there!.has(name)) ? warning : undefined }
+}
+
+async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings): Promise<Finding> {
+  const room = await roomAt(target)
+  if (room === undefined) return {}
+  // A source that has given away its last slot is a replica now. In a rollback it drops what it holds before it gets its keys back.
+  if ((await target.view()).myself.role === 'replica') return { obstacle: `${target.name} has little room left under maxmemory.` }
+  let sizeBytes = 0
+  for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)))
+  const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
+  return { warning, obstacle: sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM ? `${target.name} has little room left under maxmemory.` : undefined }
+}
+
+/** An atomic import deletes what the target has of its slots, and a node that hides keys doesn't say which slots they belong to. */
+async function checkTotal(target: TribNode, moves: readonly ComingMove[]): Promise<Finding> {
+  const dialects = await Promise.all(moves.map(({ source }) => commonDialect(source, target)))
+  if (dialects.every((dialect) => dialect === undefined)) return {}
+  const { myself, info } = await target.view()
+  // Keys that a running import has brought are hidden, too. It is this operation's own, which was checked before it began, or it makes ours wait.
+  if (Number(info.get('cluster_slot_migration_active_tasks') ?? 0) > 0) return {}
+  const { hiddenCount } = await readNodeKeys(target, myself)
+  if (hiddenCount === 0) return {}
+  const obstacle = `${target.name} has ${hiddenCount} key(s) of slots that it does not serve.`
+  return { obstacle, warning: `${obstacle} Keys move one by one, so that none of them is deleted.` }
+}

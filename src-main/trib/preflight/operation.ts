@@ -1,0 +1,77 @@
+import type { ClusterView } from '../cluster-view.ts'
+import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
+import { waitForTrim, type Waiting } from '../node-keys.ts'
+import type { JournalState } from '../operation/journal-record.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { presentPrimary } from '../operation/present-primary.ts'
+import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
+import type { SlotMove } from '../plan/plan-primary.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import type { MoveSlotsStep } from '../plan/step.ts'
+import { connectAll, type TribAccess } from '../trib-node.ts'
+import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
+
+type RunAccess = TribAccess & Pick<OperationContext, 'onEvent'> & { readonly signal?: AbortSignal | undefined; readonly settings?: MoveSettings | undefined }
+
+/**
+ * The preflight of what is left to do of an operation, or to undo. It comes before the journal says that anything begins.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function preflightOperation(plan: OperationPlan, direction: 'forward' | 'back', context: OperationContext, past?: JournalState): Promise<Preflight> {
+  // A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round.
+  if (plan.kind === 'fix') return { keyByKey: new Map(plan.steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : [])).map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [] }
+  const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
+  const moves: ComingMove[] = []
+  for (const [index, step] of plan.steps.entries()) {
+    if (step.do !== 'move-slots' || isBehind(index, direction, past)) continue
+    const touched = slotsOf(past?.slots.get(index) ?? [])
+    const move = direction === 'forward' ? await moveOn(step, context) : await moveBack(step, touched, context)
+    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, isNewcomer: joining.has(step.targetId) })
+  }
+  return afterTrim(moves, context.settings, context)
+}
+
+function isBehind(index: number, direction: 'forward' | 'back', past: JournalState | undefined): boolean {
+  if (past === undefined) return false
+  return direction === 'back' ? past.undone.has(index) : past.done.has(index) && !past.isRollingBack
+}
+
+async function moveOn({ sourceId, targetId, ranges }: MoveSlotsStep, context: OperationContext): Promise<ComingMove | undefined> {
+  const [source, target] = await context.nodes.all([await presentPrimary(sourceId, context), await presentPrimary(targetId, context)])
+  return source === target ? undefined : { source: source!, target: target!, slots: slotsOf(ranges) }
+}
+
+async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly number[], context: OperationContext): Promise<ComingMove | undefined> {
+  if (touched.length === 0) return undefined
+  const [presentSource, presentTarget] = [await presentPrimary(sourceId, context), await presentPrimary(targetId, context)]
+  // A source that gave away its last slot is a replica of the target, and has all its keys already. It gives them up first.
+  const [source, target] = await context.nodes.all([presentTarget, presentSource === presentTarget ? sourceId : presentSource])
+  const [{ myself: holder }, { myself: former }] = await Promise.all([source!.view(), target!.view()])
+  // Of slots that only the holder has opened it has copies, which are deleted and not moved.
+  const migrating = new Set(former.migrating.map(({ slot }) => slot))
+  const copied = new Set(holder.importing.map(({ slot }) => slot).filter((slot) => !migrating.has(slot)))
+  return { source: source!, target: target!, slots: [...new Set(touched)].filter((slot) => !copied.has(slot)) }
+}
+
+/**
+ * The same for moves that are being planned, so that the plan shows what was found.
+ * @param planned where the targets are that are no members yet
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function preflightPlanned(view: ClusterView, moves: readonly SlotMove[], planned: readonly PlannedNode[], request: RunAccess): Promise<Preflight> {
+  const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
+  const joining = planned.filter(({ nodeId }) => !members.has(nodeId) && moves.some(({ targetId }) => targetId === nodeId))
+  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), request)
+  try {
+    const nodes = new Map([...members, ...joining.map(({ nodeId }, i) => [nodeId, newcomers[i]!] as const)])
+    const coming = moves.map(({ sourceId, targetId, slots }) => ({ source: nodes.get(sourceId)!, target: nodes.get(targetId)!, slots, isNewcomer: !members.has(targetId) }))
+    return await afterTrim(coming, request.settings ?? DEFAULT_MOVE_SETTINGS, { onEvent: request.onEvent, signal: request.signal })
+  } finally {
+    for (const node of newcomers) node.close()
+  }
+}
+
+async function afterTrim(moves: readonly ComingMove[], settings: MoveSettings, waiting: Waiting): Promise<Preflight> {
+  for (const target of new Set(moves.map((move) => move.target))) await waitForTrim(target, waiting)
+  return preflightMoves(moves, settings)
+}

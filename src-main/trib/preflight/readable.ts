@@ -1,0 +1,119 @@
+import { randomBytes } from 'node:crypto'
+import type { Bytes } from '../../engine/bytes.ts'
+import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
+import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { fieldMap } from '../../explorer/key-spec.ts'
+import { sampleKeys } from '../key-sample.ts'
+import { keySizes } from '../mover/big-keys.ts'
+import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { TribRefusal } from '../refusal.ts'
+import { serverFacts } from '../server-facts.ts'
+import { tagOf } from '../slot-tag.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/** What DUMP says of one key. */
+export interface Payload {
+  /** The reply to TYPE. */
+  readonly type: Bytes
+  readonly dump: Bytes
+}
+
+/** `unknown` if the node could not be asked: it is full, or this user may not. */
+export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; readonly reply: Bytes }
+
+const SAMPLE_KEYS = 1000
+/** DUMP of a larger key would hold up its node. */
+const MOST_PAYLOAD_BYTES = 4_000_000
+const FOOTER_BYTES = 10
+const UNREADABLE = /payload version|Bad data format/
+/** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */
+const LAST_VERSION_WITHOUT_FUNCTIONS = 9
+
+/**
+ * A payload of each type in a sample of a node's keys. Without any, a string as the node would dump it.
+ * @param counts how many keys the node has of each slot
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, number>): Promise<Payload[]> {
+  const payloads: Payload[] = []
+  for (const [type, keys] of Map.groupBy(await sampleKeys(node, counts, SAMPLE_KEYS), (key) => key.type)) {
+    const database = await node.inDatabase(keys[0]!.database)
+    const names = keys.filter((key) => key.database === database.database).slice(0, 10).map(({ key }) => key)
+    const sizes = await keySizes(database, names)
+    const small = names.find((_, i) => sizes[i]! <= MOST_PAYLOAD_BYTES)
+    const dump = small === undefined ? undefined : await database.send(['DUMP', small], PATIENT_MS)
+    if (dump?.type === 'bulk') payloads.push({ type, dump: dump.bytes })
+  }
+  if (payloads.length > 0) return payloads
+  const functions = await node.send(['FUNCTION', 'DUMP'], PATIENT_MS)
+  if (functions.type === 'bulk') return [emptyString(versionOf(functions.bytes))]
+  return (await lacksFunctions(node)) ? [emptyString(LAST_VERSION_WITHOUT_FUNCTIONS)] : []
+}
+
+/** The version of RDB in which a payload is written. */
+export function versionOf(dump: Bytes): number {
+  return dump.charCodeAt(dump.length - FOOTER_BYTES) + 256 * dump.charCodeAt(dump.length - FOOTER_BYTES + 1)
+}
+
+function emptyString(version: number): Payload {
+  const out = Buffer.alloc(2 + FOOTER_BYTES)
+  out.writeUInt16LE(version, 2)
+  new Crc64().update(out, 0, 4).writeTo(out, 4)
+  return { type: 'string', dump: out.toString('latin1') }
+}
+
+/**
+ * Asks a node whether it can load these payloads. Nothing is stored there.
+ * @throws ConnectFailure
+ */
+export async function readabilityAt(node: TribNode, payloads: readonly Payload[]): Promise<Readability> {
+  const [slot] = slotsOf((await node.view()).myself.slotRanges.slice(0, 1))
+  const name = slot === undefined ? undefined : `slotscope:probe:${randomBytes(8).toString('hex')}:{${tagOf(slot)}}`
+  let found: Readability = payloads.length === 0 ? 'unknown' : 'readable'
+  for (const payload of payloads) {
+    const restored = name === undefined ? 'unknown' : await tryRestore(node, name, payload)
+    const answer = restored === 'unknown' ? await tryVersion(node, payload) : restored
+    if (typeof answer !== 'string') return answer
+    if (answer === 'unknown') found = answer
+  }
+  return found
+}
+
+/** A server reads the value before it sees that the key has expired long ago, and then stores nothing. */
+async function tryRestore(node: TribNode, name: Bytes, { type, dump }: Payload): Promise<Readability> {
+  const reply = await node.send(['RESTORE', name, '1', dump, 'ABSTTL'], PATIENT_MS)
+  if (reply.type !== 'error') return 'readable'
+  return UNREADABLE.test(reply.message) ? { type, reply: reply.message } : 'unknown'
+}
+
+/** For a node that serves no slot. FUNCTION RESTORE checks the version as RESTORE does, and then refuses what is no function. */
+async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Readability> {
+  const version = versionOf(dump)
+  if (await lacksFunctions(node)) return version > LAST_VERSION_WITHOUT_FUNCTIONS ? { type, reply: `it reads no version ${version} of RDB` } : 'unknown'
+  const reply = await node.send(['FUNCTION', 'RESTORE', emptyString(version).dump], PATIENT_MS)
+  const message = reply.type === 'error' ? reply.message : ''
+  if (UNREADABLE.test(message)) return { type, reply: message }
+  return message.includes('not a function') ? 'readable' : 'unknown'
+}
+
+async function lacksFunctions(node: TribNode): Promise<boolean> {
+  return ((await serverFacts(node)).redisVersion ?? Infinity) < 7_000_000
+}
+
+/** @throws TribRefusal TARGET_REFUSES if the node cannot load one of the payloads; ConnectFailure */
+export async function refuseUnreadable(node: TribNode, payloads: readonly Payload[], sourceName: string): Promise<'readable' | 'unknown'> {
+  const found = await readabilityAt(node, payloads)
+  if (typeof found === 'string') return found
+  throw new TribRefusal('TARGET_REFUSES', [
+    `[ERR] Node ${node.name} cannot load keys of type ${found.type} from ${sourceName}: ${found.reply}`,
+    '      It is older than the source and cannot read its keys: update it, or choose another target.',
+  ])
+}
+
+/** The names of the modules that the source has loaded and the target has not. Undefined if one of them doesn't say. @throws ConnectFailure */
+export async function modulesLacking(source: TribNode, target: TribNode): Promise<Bytes[] | undefined> {
+  const [own, there] = await Promise.all([source, target].map(async (node) => replyItems(await node.send(['MODULE', 'LIST']))?.map((module) => replyBytes(fieldMap(module).get('name')) ?? '')))
+  // Valkey lists its script engine, which has no type of key.
+  return there === undefined ? undefined : own?.filter((name) => name !== 'lua' && !there.includes(name))
+}

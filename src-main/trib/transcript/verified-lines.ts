@@ -1,0 +1,25 @@
+import type { Verified } from '../event.ts'
+import { counted } from './counted.ts'
+
+/** What was compared, and what came of it. */
+export function verifiedLines(verified: Verified): string[] {
+  const { isComplete, keysBefore, keysAfter, slotCount, nodes, sampleCount, types, libraryCount, writtenOffCount } = verified
+  const parts = [
+    `${counted(keysBefore, 'key')} before and ${keysAfter} after, counted in ${counted(slotCount, 'slot')} at ${counted(nodes.length, 'node')}`,
+    ...(sampleCount === 0 ? [] : [`type and expiry of ${counted(sampleCount, 'key')} (${types.join(', ')})`]),
+    ...(libraryCount === undefined || libraryCount === 0 ? [] : [`${libraryCount} function ${libraryCount === 1 ? 'library' : 'libraries'}`]),
+  ]
+  return [
+    `${isComplete ? '[OK] Verified' : '[WARNING] Not fully verified'}: ${parts.join('; ')}.`,
+    ...goneLines(verified),
+    ...(writtenOffCount === 0 ? [] : [`     This leaves out ${counted(writtenOffCount, 'key')} that an earlier verification found missing.`]),
+  ]
+}
+
+function goneLines({ fewerCount, meanwhile }: Verified): string[] {
+  if (fewerCount === 0) return []
+  const gone = `     At least ${counted(fewerCount, 'key')} went meanwhile.`
+  if (meanwhile === undefined) return [`${gone} This user may not read INFO, which would show whether clients deleted them.`]
+  const evicted = meanwhile.evicted === 0 ? '' : `, ${meanwhile.evicted} evicted`
+  return [`${gone} The servers counted ${meanwhile.expired} expired${evicted}, and ${counted(meanwhile.deletingCommands, 'deleting command')} of clients.`]
+}

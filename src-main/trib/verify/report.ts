@@ -1,0 +1,69 @@
+import { rangesOf } from '../plan/slot-ranges.ts'
+import { counted } from '../transcript/counted.ts'
+import { keyText } from '../transcript/key-text.ts'
+import { rangesText } from '../transcript/lines.ts'
+import type { Verified } from '../event.ts'
+import { keyCountOf, type Evidence, type Verdict } from './verdict.ts'
+
+const NAMED_KEYS = 5
+const NAMED_RANGES = 40
+
+/** What was verified, for a verdict that has not failed. */
+export function verifiedOf({ before, after, found, activity: nodes }: Evidence, verdict: Verdict, writtenOffCount = 0): Verified {
+  const sample = before.sample.filter(({ type }, i) => type !== 'none' && found[i] !== undefined)
+  const names = new Map([...before.nodes, ...after.nodes].map(({ nodeId, name }) => [nodeId, name]))
+  const countAt = ({ nodes: all }: Evidence['before'], nodeId: string): number => all.find((node) => node.nodeId === nodeId)?.keyCount ?? 0
+  const { expired, evicted, removals, deletes } = verdict.activity
+  return {
+    isComplete: verdict.outcome === 'verified' && writtenOffCount === 0,
+    keysBefore: keyCountOf(before),
+    keysAfter: keyCountOf(after),
+    slotCount: before.counts.length,
+    nodes: [...names].map(([nodeId, address]) => ({ address, keysBefore: countAt(before, nodeId), keysAfter: countAt(after, nodeId) })),
+    sampleCount: sample.length,
+    types: [...new Set(sample.map(({ type }) => keyText(type)))].sort(),
+    libraryCount: after.nodes.some(({ libraries }) => libraries === undefined) ? undefined : new Set(after.nodes.flatMap(({ libraries = [] }) => libraries)).size,
+    fewerCount: verdict.fewerCount,
+    meanwhile: nodes.length === 0 ? undefined : { expired, evicted, deletingCommands: removals + deletes },
+    writtenOffCount,
+  }
+}
+
+/** What is wrong, for a verdict that has failed. */
+export function failureLines({ before, after, activity: nodes }: Evidence, verdict: Verdict): string[] {
+  const { fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } = verdict
+  const earlier = new Map(before.nodes.map((node) => [node.nodeId, node]))
+  const stranding = after.nodes.filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0)).map(({ name }) => name)
+  const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] => nodes.filter(holds).map(({ name }) => `${name} ${words}`)
+  const facts = [
+    fewerCount > 0 && `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
+    strandedCount > 0 && `${counted(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
+    lostHiddenCount > 0 && `${counted(lostHiddenCount, 'key')} gone that lay at a node which did not serve their slot.`,
+    changed.length > 0 && `${counted(changed.length, 'key')} with another type or expiry: ${namesOf(changed)}.`,
+    lostLibraries.length > 0 && `Function libraries are gone: ${lostLibraries.map(keyText).join(', ')}.`,
+    missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
+    fewerCount > 0 && nodes.length > 0 && `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
+    ...where(({ since }) => since.streamErrors > 0, 'could not load all that it was sent: see its log.'),
+    ...where(({ since, wasPrimary }) => wasPrimary && since.flushes > 0, 'was flushed meanwhile.'),
+    ...where(({ hasRestarted }) => hasRestarted, 'was restarted meanwhile.'),
+  ].filter((line) => line !== false)
+  return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))
+}
+
+function slotsText(slots: readonly number[]): string {
+  const ranges = rangesOf(slots)
+  return `${rangesText(ranges.slice(0, NAMED_RANGES))}${ranges.length > NAMED_RANGES ? `,… (${slots.length} slots)` : ''}`
+}
+
+function namesOf(keys: Verdict['missing']): string {
+  const names = keys.slice(0, NAMED_KEYS).map(({ key, type }) => `${keyText(key)} (${keyText(type)})`).join(', ')
+  return keys.length > NAMED_KEYS ? `${names} and ${keys.length - NAMED_KEYS} more` : names
+}
+
+/** The whole of a failure, for a file: every slot with its counts, and every key that is known to be missing. */
+export function failureReport(evidence: Evidence, verdict: Verdict): string {
+  const [earlier, now] = [new Map(evidence.before.counts), new Map(evidence.after.counts)]
+  const slots = verdict.slots.map((slot) => `slot ${slot}: ${earlier.get(slot)} keys before, ${now.get(slot) ?? 0} after`)
+  const keys = verdict.missing.map(({ database, key, type }) => `missing in database ${database}: ${keyText(key)} (${keyText(type)})`)
+  return `${[...failureLines(evidence, verdict), '', ...slots, ...keys].join('\n')}\n`
+}

@@ -1,0 +1,160 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import type { SampledKey } from '../key-sample.ts'
+import type { Activity } from './activity.ts'
+import { totalActivity, type NodeActivity } from './activity-log.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** All that a verdict rests on. */
+export interface Evidence {
+  readonly before: Snapshot
+  readonly after: Snapshot
+  /** What became of each key of `before.sample`; undefined where no node answered. */
+  readonly found: readonly (SampledKey | undefined)[]
+  /** Empty if this user may not read the servers' counters. */
+  readonly activity: readonly NodeActivity[]
+  readonly nowMs: number
+  /** The operation itself writes keys of these names, so they may have another type or expiry. */
+  readonly mayOverwrite?: boolean | undefined
+}
+
+export interface Verdict {
+  /** unsure: keys are gone, and clients or expiry may have removed them, but the servers' counters don't show that they did. */
+  readonly outcome: 'verified' | 'unsure' | 'failed'
+  /** By how many keys the slots have shrunk, and which slots. */
+  readonly fewerCount: number
+  readonly slots: readonly number[]
+  /** Keys of the sample that are gone although their time had not come. */
+  readonly missing: readonly SampledKey[]
+  /** Keys of the sample that have another type or expiry although no client has written. */
+  readonly changed: readonly SampledKey[]
+  /** How many more keys than before lie where no client can reach them. */
+  readonly strandedCount: number
+  /** How many keys are gone of those whose slot was never known. */
+  readonly lostHiddenCount: number
+  readonly lostLibraries: readonly Bytes[]
+  readonly activity: Activity
+}
+
+/** Clocks differ, and MIGRATE sends the time that is left, which is older by the time it arrives. */
+const EXPIRY_SLACK_MS = 60_000
+/** A key counts as due a little early, because its expiry was read over the network. */
+const DUE_SLACK_MS = 1000
+/** Without the servers' counters, clients are believed to have removed up to this share of the keys. */
+const BLIND_SHARE = 0.1
+/** If this share of a type's sample is gone, enough deleting commands don't prove that they were the cause. */
+const SUSPECT_SHARE = 0.5
+const SUSPECT_KEYS = 5
+
+/** Whether every key that was there before is there now, has expired, or can have been removed by a client. */
+export function judge(evidence: Evidence): Verdict {
+  const { before, after, found } = evidence
+  const activity = totalActivity(evidence.activity)
+  const missing = before.sample.filter((key, i) => found[i]?.type === 'none' && !isDue(key, evidence.nowMs))
+  const shortfalls = shortfallsOf(before, after, missing)
+  const fewerCount = sumOf([...shortfalls.values()])
+  const facts = {
+    fewerCount,
+    slots: [...shortfalls.keys()].sort((a, b) => a - b),
+    missing,
+    changed: changedKeys(evidence, activity),
+    strandedCount: Math.max(0, sumOf(after.nodes.map((node) => node.strayCount)) - sumOf(before.nodes.map((node) => node.strayCount))),
+    lostHiddenCount: lostHidden(evidence, activity),
+    lostLibraries: activity.libraryRemovals > 0 ? [] : lostLibraries(before, after),
+    activity,
+  }
+  const isBroken = facts.changed.length + facts.strandedCount + facts.lostHiddenCount + facts.lostLibraries.length > 0
+  return { ...facts, outcome: isBroken ? 'failed' : outcomeOf([...shortfalls.values()], missing, evidence, activity) }
+}
+
+function isDue({ type, endsAtMs }: SampledKey, nowMs: number): boolean {
+  return type === 'none' || (endsAtMs !== undefined && endsAtMs <= nowMs + DUE_SLACK_MS)
+}
+
+/** New keys may hide a loss in a slot's count, but not in the sample. */
+function shortfallsOf(before: Snapshot, after: Snapshot, missing: readonly SampledKey[]): Map<number, number> {
+  const now = new Map(after.counts)
+  const sampled = Map.groupBy(missing, ({ key }) => keySlot(key))
+  const all = before.counts.map(([slot, count]): [number, number] => [slot, Math.max(count - (now.get(slot) ?? 0), sampled.get(slot)?.length ?? 0)])
+  return new Map(all.filter(([, count]) => count > 0))
+}
+
+function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[], evidence: Evidence, activity: Activity): Verdict['outcome'] {
+  const fewerCount = sumOf(shortfalls)
+  const due = dueKeys(evidence)
+  if (missing.length === 0 && fewerCount <= due.sure) return 'verified'
+  if (evidence.activity.length === 0) return fewerCount <= due.possible + BLIND_SHARE * keyCountOf(evidence.before) + SUSPECT_KEYS ? 'unsure' : 'failed'
+  if (activity.streamErrors > 0) return 'failed'
+  const removed = activity.removals + activity.deletes + activity.evicted
+  // A key whose time had not come can only have expired if a client has changed that time.
+  const shortened = activity.overwrites + activity.rareRemovals > 0 ? activity.expired : 0
+  const expired = Math.max(activity.expired, due.sure)
+  if (missing.length <= removed + shortened && fewerCount <= removed + expired) return isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
+  const doubt = doubtOf(shortfalls, evidence.activity, activity)
+  return missing.length <= removed + shortened + doubt && fewerCount <= removed + activity.expired + due.possible + doubt ? 'unsure' : 'failed'
+}
+
+/** How many keys clients may have removed beyond one for each command. */
+function doubtOf(shortfalls: readonly number[], nodes: readonly NodeActivity[], { deletes, rareRemovals }: Activity): number {
+  const primaries = nodes.filter(({ wasPrimary }) => wasPrimary)
+  const emptiedSlots = deletes + sumOf(primaries.map(({ unsureDeletes }) => unsureDeletes))
+  const inLargest = sumOf([...shortfalls].sort((a, b) => b - a).slice(0, emptiedSlots))
+  return inLargest + rareRemovals + sumOf(primaries.map(({ unseenRemovals, last }) => unseenRemovals + last.volatileHashes))
+}
+
+/**
+ * How many keys were due to expire. Servers count none that they drop while they load or import it. The sample shows some for sure, and
+ * lets us estimate the rest.
+ */
+function dueKeys({ before, found, nowMs, activity }: Evidence): { readonly sure: number; readonly possible: number } {
+  const { sample } = before
+  const sure = sample.filter((key, i) => isDue(key, nowMs) && (found[i]?.type ?? 'none') === 'none').length
+  const unsampled = keyCountOf(before) - sample.length
+  const hasVolatile = sample.some((key) => key.type === 'none' || key.endsAtMs !== undefined) || activity.some(({ last, since }) => last.volatileKeys + since.expired > 0)
+  if (unsampled <= 0 || !hasVolatile) return { sure, possible: sure }
+  const mostInSample = sure + 4 * Math.sqrt(sure) + 10
+  return { sure, possible: sure + Math.ceil(unsampled * Math.min(1, mostInSample / Math.max(1, sample.length))) }
+}
+
+function isSuspect(missing: readonly SampledKey[], sample: readonly SampledKey[]): boolean {
+  const sampled = Map.groupBy(sample, ({ type }) => type)
+  return [...Map.groupBy(missing, ({ type }) => type)].some(([type, gone]) => gone.length >= SUSPECT_KEYS && gone.length >= SUSPECT_SHARE * sampled.get(type)!.length)
+}
+
+function changedKeys({ before, found, nowMs, activity: nodes, mayOverwrite }: Evidence, activity: Activity): SampledKey[] {
+  const hasWriters = activity.overwrites + activity.rareRemovals + activity.removals + activity.deletes + activity.evicted > 0
+  if (mayOverwrite === true || hasWriters || nodes.length === 0 || nodes.some((node) => node.hasRestarted || node.unsureDeletes > 0)) return []
+  return before.sample.filter((key, i) => {
+    const now = found[i]
+    if (now === undefined || now.type === 'none' || isDue(key, nowMs)) return false
+    return now.type !== key.type || (now.endsAtMs !== key.endsAtMs && !(Math.abs((now.endsAtMs ?? Infinity) - (key.endsAtMs ?? Infinity)) <= EXPIRY_SLACK_MS))
+  })
+}
+
+/** Hidden keys that come to light raise the count of their slot, unless its owner has them already. */
+function lostHidden({ before, after, activity: nodes }: Evidence, activity: Activity): number {
+  const vanished = sumOf(before.nodes.map((node) => node.hiddenCount)) - sumOf(after.nodes.map((node) => node.hiddenCount))
+  if (vanished <= 0 || nodes.length === 0) return 0
+  const earlier = new Map(before.counts)
+  const gained = sumOf(after.counts.map(([slot, count]) => Math.max(0, count - (earlier.get(slot) ?? 0))))
+  return Math.max(0, vanished - gained - activity.duplicates - activity.expired - activity.evicted - activity.deletes - activity.removals - sumOf(nodes.map(({ ownDeletes }) => ownDeletes)))
+}
+
+/** Libraries that a node has lost, or that no node has any more. */
+function lostLibraries(before: Snapshot, after: Snapshot): Bytes[] {
+  if (after.nodes.some(({ libraries }) => libraries === undefined)) return []
+  const anywhere = after.nodes.flatMap(({ libraries = [] }) => libraries)
+  const lost = before.nodes.flatMap(({ nodeId, libraries = [] }) => {
+    const now = after.nodes.find((node) => node.nodeId === nodeId)?.libraries ?? anywhere
+    return libraries.filter((name) => !now.includes(name))
+  })
+  return [...new Set(lost)]
+}
+
+export function keyCountOf({ counts }: Snapshot): number {
+  return sumOf(counts.map(([, count]) => count))
+}
+
+function sumOf(numbers: readonly number[]): number {
+  return numbers.reduce((sum, one) => sum + one, 0)
+}

@@ -1,0 +1,189 @@
+import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { TribEvent, Verified } from '../event.ts'
+import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
+import { settle } from '../operation/settle.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
+import type { SlotMove } from '../plan/plan-primary.ts'
+import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
+import { TribRefusal } from '../refusal.ts'
+import { counted } from '../transcript/counted.ts'
+import { unusedFolder } from '../backup/keep-aside.ts'
+import { loadBaseline, removeBaseline, saveBaseline } from './baseline.ts'
+import { Comparison, type Compared } from './comparison.ts'
+import { chooseFirstBatch, saveFirstBatch } from './first-batch.ts'
+import { failureLines, failureReport, verifiedOf } from './report.ts'
+import { scopeOf, type VerifiedScope } from './scope.ts'
+
+export interface VerificationRequest {
+  readonly plan: OperationPlan
+  readonly operationId: string
+  /** The folder of the operation's journal. */
+  readonly folder: string
+  /** Whether to go on if keys that an earlier verification found missing are still missing. */
+  readonly acceptsMissingKeys: boolean
+}
+
+interface FirstBatch {
+  readonly comparison: Comparison
+  readonly folder: string
+}
+
+/**
+ * Lets `act` carry out an operation, with a context that has its verification.
+ * @param outcome how the operation has ended if `act` succeeds
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function verifying(request: VerificationRequest, outcome: 'done' | 'rolled-back', context: OperationContext, act: (context: OperationContext) => Promise<void>): Promise<void> {
+  const verification = await Verification.begin(request, context)
+  if (verification === undefined) return act(context)
+  const onEvent = (event: TribEvent): void => {
+    verification.note(event)
+    context.onEvent(event)
+  }
+  try {
+    await act({ ...context, verification, onEvent })
+  } catch (error) {
+    verification.close('unfinished')
+    throw error
+  }
+  verification.close(outcome)
+}
+
+/** The verification of one operation: a snapshot before its first step, a comparison after each batch of slots, and one of everything at the end. */
+class Verification implements OperationVerification {
+  private readonly request: VerificationRequest
+  private readonly scope: VerifiedScope
+  private readonly context: OperationContext
+  private comparison: Comparison
+  /** By source. */
+  private readonly firstBatches = new Map<string, FirstBatch>()
+  private readonly movedSlots = new Map<string, number[]>()
+  private writtenOffCount = 0
+  private failure: { readonly count: number; readonly refusal: TribRefusal } | undefined
+  /** What a node had evicted when this process began. Clients may have caused that while the operation was interrupted. */
+  private evictedEarlier: Comparison['activity'] = {}
+
+  private constructor(request: VerificationRequest, scope: VerifiedScope, context: OperationContext, comparison: Comparison) {
+    this.request = request
+    this.scope = scope
+    this.context = context
+    this.comparison = comparison
+  }
+
+  /**
+   * Takes the snapshot, or reads the one that an earlier process took.
+   * @returns undefined for an operation that touches no key
+   * @throws TribRefusal KEYS_MISSING if an earlier verification failed and would fail again; ConnectFailure
+   */
+  static async begin(request: VerificationRequest, context: OperationContext): Promise<Verification | undefined> {
+    const scope = scopeOf(request.plan)
+    if (scope === undefined) return undefined
+    const kept = loadBaseline(pathOf(request, 'json'))
+    const comparison = kept === undefined ? await Comparison.begin(scope, context) : new Comparison(kept.snapshot, kept.activity, scope, context)
+    const verification = new Verification(request, scope, context, comparison)
+    if (kept !== undefined) await comparison.readCounters(undefined, !kept.isAtRest)
+    verification.writtenOffCount = kept?.writtenOffCount ?? 0
+    if (kept?.failedCount !== undefined) await verification.reviewFailure()
+    verification.evictedEarlier = verification.comparison.activity
+    verification.save(false)
+    return verification
+  }
+
+  /** Is told every event of the operation. */
+  note(event: TribEvent): void {
+    this.comparison.note(event)
+  }
+
+  async firstBatch({ sourceId, targetId, slots }: SlotMove): Promise<readonly number[]> {
+    const { before } = this.comparison
+    const batch = chooseFirstBatch(slots, new Map(before.counts), before.sample)
+    if (batch.length === 0) return batch
+    // A snapshot of its own, because the fewer commands clients send between the two, the fewer missing keys these can excuse.
+    const comparison = await Comparison.begin({ ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch }, this.context)
+    const folder = unusedFolder(join(this.request.folder, 'aside', `${this.request.operationId}-first-batch`))
+    this.firstBatches.set(sourceId, { comparison, folder })
+    await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch((error: unknown) => {
+      if (!(error instanceof TribRefusal)) throw error
+      this.context.onEvent({ kind: 'warning', text: `The first batch moves without a copy on disk: ${error.message}` })
+    })
+    return batch
+  }
+
+  async afterBatch({ sourceId, targetId, slots }: SlotMove): Promise<void> {
+    if (this.failure !== undefined) throw this.failure.refusal
+    const first = this.firstBatches.get(sourceId)
+    if (first !== undefined) {
+      this.refuseLoss(await first.comparison.compareSlots(slots, targetId), first.folder)
+      this.dropFirstBatch(sourceId)
+    }
+    if (this.scope.slots !== undefined || this.comparison.before.counts.length === 0) return
+    this.movedSlots.set(targetId, [...(this.movedSlots.get(targetId) ?? []), ...slots])
+    const compared = await this.comparison.compareSlots(slots, targetId)
+    this.refuseEviction(targetId)
+    this.refuseLoss(compared)
+    const { since, hasRestarted } = this.comparison.activity[targetId] ?? {}
+    if (hasRestarted === true || (since?.flushes ?? 0) > 0) this.refuseLoss(await this.comparison.compareSlots(this.movedSlots.get(targetId)!, targetId))
+  }
+
+  async finish(): Promise<Verified> {
+    await settle(this.context)
+    const compared = await this.comparison.compareAll()
+    for (const targetId of this.movedSlots.keys()) this.refuseEviction(targetId)
+    this.refuseLoss(compared)
+    for (const sourceId of this.firstBatches.keys()) this.dropFirstBatch(sourceId)
+    return verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
+  }
+
+  /** Call it when the process stops working on the operation. The snapshot is kept for as long as that can be resumed or rolled back. */
+  close(outcome: 'done' | 'rolled-back' | 'unfinished'): void {
+    if (outcome === 'unfinished' || (outcome === 'done' && canBeUndoneLater(this.request.plan))) this.save(true)
+    else removeBaseline(pathOf(this.request, 'json'))
+  }
+
+  /** The keys may have been restored since. If not, only the user can decide to go on without them. */
+  private async reviewFailure(): Promise<void> {
+    const { evidence, verdict } = await this.comparison.compareAll()
+    if (verdict.outcome !== 'failed') return
+    if (!this.request.acceptsMissingKeys) throw new TribRefusal('KEYS_MISSING', [...failureLines(evidence, verdict), `      Bring them back first, or go on without them: slotscope trib resume ${this.request.operationId} --accept-missing-keys`], this.request.operationId)
+    this.writtenOffCount += countOf(verdict)
+    this.comparison = await Comparison.begin(this.scope, this.context)
+  }
+
+  /** @param savedIn the folder that has these keys as they were */
+  private refuseLoss({ evidence, verdict }: Compared, savedIn?: string): void {
+    if (verdict.outcome !== 'failed') return
+    const path = pathOf(this.request, 'txt')
+    writeFileSync(path, failureReport(evidence, verdict), { mode: 0o600 })
+    const saved = savedIn !== undefined && existsSync(savedIn) ? [`      The keys of these slots were saved before they moved. Once a node that can load them serves the slots: slotscope trib restore HOST:PORT ${savedIn}`] : []
+    const refusal = new TribRefusal('KEYS_MISSING', [...failureLines(evidence, verdict), ...saved, `      The counts of each slot are in ${path}`])
+    this.failure = { count: countOf(verdict), refusal }
+    throw refusal
+  }
+
+  /** A target that evicts makes room for the keys that it gets by dropping others. */
+  private refuseEviction(targetId: string): void {
+    const now = this.comparison.activity[targetId]
+    const count = (now?.since.evicted ?? 0) - (this.evictedEarlier[targetId]?.since.evicted ?? 0)
+    if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
+    throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received slots.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
+  }
+
+  private dropFirstBatch(sourceId: string): void {
+    rmSync(this.firstBatches.get(sourceId)!.folder, { recursive: true, force: true })
+    this.firstBatches.delete(sourceId)
+  }
+
+  private save(isAtRest: boolean): void {
+    const { before, activity } = this.comparison
+    saveBaseline(pathOf(this.request, 'json'), { version: 1, snapshot: before, activity, isAtRest, failedCount: this.failure?.count, writtenOffCount: this.writtenOffCount })
+  }
+}
+
+function pathOf({ folder, operationId }: VerificationRequest, ending: 'json' | 'txt'): string {
+  return join(folder, 'verification', `${operationId}.${ending}`)
+}
+
+function countOf({ fewerCount, strandedCount, lostHiddenCount, changed }: Compared['verdict']): number {
+  return Math.max(fewerCount, strandedCount) + lostHiddenCount + changed.length
+}
