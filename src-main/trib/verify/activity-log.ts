@@ -14,6 +14,10 @@ export interface NodeActivity {
   /** A replica counts what its primary has counted already. */
   readonly wasPrimary: boolean
   readonly hasRestarted: boolean
+  /** It was given slots. */
+  readonly isTarget: boolean
+  /** Its keys with an expiry at the snapshot; 0 for a replica. */
+  readonly volatileBefore: number
 }
 
 /** A node that has just started has no rate to speak of. */
@@ -22,7 +26,7 @@ const LEAST_UPTIME_MS = 60_000
 const BURST = 10
 
 export function firstReading(name: string, last: Reading): NodeActivity {
-  return { name, last, since: NO_ACTIVITY, ownDeletes: 0, unsureDeletes: 0, unseenRemovals: 0, wasPrimary: last.isPrimary, hasRestarted: false }
+  return { name, last, since: NO_ACTIVITY, ownDeletes: 0, unsureDeletes: 0, unseenRemovals: 0, wasPrimary: last.isPrimary, hasRestarted: false, isTarget: false, volatileBefore: last.isPrimary ? last.volatileKeys : 0 }
 }
 
 /**
@@ -49,7 +53,21 @@ export function withReading(known: NodeActivity, now: Reading, isAfterCrash: boo
   }
 }
 
-/** What all primaries have counted, without trib's own commands. */
+/** What all primaries have counted, without the commands of trib and of atomic migrations. */
 export function totalActivity(nodes: readonly NodeActivity[]): Activity {
-  return nodes.filter(({ wasPrimary }) => wasPrimary).reduce((total, { since, ownDeletes }) => combined(total, { ...since, deletes: Math.max(0, since.deletes - ownDeletes) }, 1), NO_ACTIVITY)
+  return nodes.filter(({ wasPrimary }) => wasPrimary).reduce((total, node) => {
+    const { since, ownDeletes } = node
+    return combined(total, { ...since, deletes: Math.max(0, since.deletes - ownDeletes), rareRemovals: since.rareRemovals - (hasImported(node) ? since.absoluteExpiries : 0) }, 1)
+  }, NO_ACTIVITY)
+}
+
+/** How many keys with an expiry can have gone at most. There is no telling while clients may be adding such keys. */
+export function volatileKeysGone(nodes: readonly NodeActivity[]): number {
+  const isUnknown = nodes.length === 0 || nodes.some((node) => node.hasRestarted || node.wasPrimary !== node.last.isPrimary || (node.wasPrimary && !hasImported(node) && node.since.overwrites + node.since.rareRemovals > 0))
+  return isUnknown ? Infinity : Math.max(0, nodes.reduce((sum, { volatileBefore, last }) => sum + volatileBefore - (last.isPrimary ? last.volatileKeys : 0), 0))
+}
+
+/** Such a node counts the commands that bring it the keys as if a client had sent them. */
+function hasImported({ isTarget, since }: NodeActivity): boolean {
+  return isTarget && since.slotSyncs > 0
 }

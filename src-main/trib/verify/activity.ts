@@ -12,6 +12,10 @@ export interface Activity {
   readonly deletes: number
   /** Calls of commands that seldom remove a key, such as EXPIRE with a time that has passed. */
   readonly rareRemovals: number
+  /** Those of them with which an atomic migration sends expiries. */
+  readonly absoluteExpiries: number
+  /** Calls by which two nodes run an atomic migration. */
+  readonly slotSyncs: number
   /** Calls of commands that may give a key another type or expiry. */
   readonly overwrites: number
   readonly flushes: number
@@ -22,7 +26,7 @@ export interface Activity {
   readonly streamErrors: number
 }
 
-export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, overwrites: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
+export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, absoluteExpiries: 0, slotSyncs: 0, overwrites: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
 
 /** A server's counters since its start. */
 export interface Reading {
@@ -62,6 +66,8 @@ export function readingOf(infoText: string, atMs: number): Reading {
     deletes: calls(['del', 'unlink']),
     // A hash goes with its last field.
     rareRemovals: calls(RARE_REMOVALS) + numbers('expired_subkeys', 'expired_fields'),
+    absoluteExpiries: calls(['pexpireat', 'hpexpireat']),
+    slotSyncs: calls(['cluster|syncslots']),
     overwrites: calls(OVERWRITES),
     flushes: calls(['flushall', 'flushdb', 'sflush']),
     libraryRemovals: calls(['function|delete', 'function|flush']),

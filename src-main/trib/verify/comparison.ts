@@ -79,8 +79,8 @@ export class Comparison {
   }
 
   /** Compares everything. @throws TribRefusal if a shard doesn't answer; ConnectFailure */
-  compareAll(): Promise<Compared> {
-    return this.lookAgain(this.before, async () => {
+  compareAll(strays: Evidence['strays'] = this.scope.slots && 'any'): Promise<Compared> {
+    return this.lookAgain({ before: this.before, strays, isPartial: this.scope.slots !== undefined }, async () => {
       const holders = await this.allHolders()
       if (this.scope.slots === undefined) await Promise.all(holders.map(({ node }) => waitForTrim(node, this.context)))
       return [holders, await takeSnapshot(holders, { slots: this.scope.slots, sampleSize: 0 })]
@@ -89,24 +89,26 @@ export class Comparison {
 
   /** Compares slots that one node has just been given. Where no key is lacking, that costs one count and no look at the others. */
   async compareSlots(slots: readonly number[], ownerId: string): Promise<Compared> {
+    const owner = this.log.get(ownerId)
+    if (owner !== undefined) this.log.set(ownerId, { ...owner, isTarget: true })
     const shared = new Set(this.before.sharedSlots)
     const wanted = new Set(slots.filter((slot) => !shared.has(slot)))
     const counts = this.before.counts.filter(([slot]) => wanted.has(slot))
     const before = { nodes: [], sharedSlots: [], counts, sample: this.before.sample.filter(({ key }) => wanted.has(keySlot(key))) }
-    return this.lookAgain(before, async () => {
+    return this.lookAgain({ before, isPartial: true }, async () => {
       const node = await this.context.nodes.get(ownerId)
       const holders = [{ node, ...(await node.view()) }]
       return [holders, { ...(await takeSnapshot(holders, { slots: counts.map(([slot]) => slot), sampleSize: 0 })), nodes: [] }]
     }, [ownerId])
   }
 
-  private async lookAgain(before: Snapshot, look: () => Promise<[readonly Holder[], Snapshot]>, firstIds?: readonly string[]): Promise<Compared> {
+  private async lookAgain(given: Pick<Evidence, 'before' | 'strays' | 'isPartial'>, look: () => Promise<[readonly Holder[], Snapshot]>, firstIds?: readonly string[]): Promise<Compared> {
     for (let count = 1; ; count++) {
       const [holders, after] = await look()
-      const found = await findKeys(holders, before.sample)
+      const found = await findKeys(holders, given.before.sample)
       const judged = async (nodeIds?: readonly string[]): Promise<Compared> => {
         await this.readCounters(nodeIds)
-        const evidence = { before, after, found, activity: [...this.log.values()], nowMs: Date.now(), mayOverwrite: this.scope.mayOverwrite }
+        const evidence = { ...given, after, found, activity: [...this.log.values()], nowMs: Date.now(), mayOverwrite: this.scope.mayOverwrite }
         return { evidence, verdict: judge(evidence) }
       }
       const first = await judged(firstIds)

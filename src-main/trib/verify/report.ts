@@ -30,9 +30,9 @@ export function verifiedOf({ before, after, found, activity: nodes }: Evidence, 
 }
 
 /** What is wrong, for a verdict that has failed. */
-export function failureLines({ before, after, activity: nodes }: Evidence, verdict: Verdict): string[] {
+export function failureLines({ before, after, activity: nodes, strays }: Evidence, verdict: Verdict): string[] {
   const { fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } = verdict
-  const earlier = new Map(before.nodes.map((node) => [node.nodeId, node]))
+  const earlier = new Map(strays === 'none' ? [] : before.nodes.map((node) => [node.nodeId, node]))
   const stranding = after.nodes.filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0)).map(({ name }) => name)
   const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] => nodes.filter(holds).map(({ name }) => `${name} ${words}`)
   const facts = [

@@ -9,8 +9,6 @@ export interface VerifiedScope extends SnapshotScope {
   readonly nodeIds: readonly string[]
   /** Replicas that are to take over. */
   readonly successorIds: readonly string[]
-  /** Nodes that get slots. */
-  readonly targetIds: readonly string[]
   /** Whether keys come from outside, and may replace those that are there. */
   readonly mayOverwrite: boolean
 }
@@ -23,7 +21,7 @@ export function scopeOf({ kind, nodes, steps }: OperationPlan): VerifiedScope | 
   const moves = steps.filter((step) => step.do === 'move-slots')
   const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
   const mayOverwrite = steps.some((step) => FROM_OUTSIDE.has(step.do))
-  const scope = { sampleSize: SAMPLE_SIZE, successorIds, targetIds: moves.map(({ targetId }) => targetId), mayOverwrite }
+  const scope = { sampleSize: SAMPLE_SIZE, successorIds, mayOverwrite }
   const everybody = nodes.map(({ nodeId }) => nodeId)
   if (mayOverwrite || kind === 'restart') return { ...scope, nodeIds: everybody }
   if (successorIds.length > 0) return { ...scope, nodeIds: [...successorIds, ...moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId])] }

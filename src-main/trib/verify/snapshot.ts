@@ -1,10 +1,10 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
-import { inEachDatabase } from '../databases.ts'
+import { inEachDatabase, keyCountOf } from '../databases.ts'
 import { librariesIfListed } from '../function-libraries.ts'
 import { countsBySlot, lookAtKeys, sampleKeys, type SampledKey } from '../key-sample.ts'
 import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
-import { readNodeKeys, strayCountOf } from '../node-keys.ts'
+import { readNodeKeys, strayCountOf, type NodeKeys } from '../node-keys.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
 
@@ -19,7 +19,7 @@ export interface NodeSnapshot {
   readonly keyCount: number
   /** Keys of slots that it neither serves nor imports. */
   readonly strayCount: number
-  /** Those of them whose slots it doesn't name. */
+  /** Keys that are in no slot's count: it hides them, or only some slots were counted. */
   readonly hiddenCount: number
   /** The names of its function libraries; undefined if this user may not list them. */
   readonly libraries?: readonly Bytes[] | undefined
@@ -64,11 +64,16 @@ export async function takeSnapshot(holders: readonly Holder[], scope: SnapshotSc
 
 async function countAt(holder: Holder, slots: readonly number[] | undefined): Promise<Counted> {
   const { node, myself } = holder
-  const keys = slots === undefined ? await readNodeKeys(node, myself) : { bySlot: countsBySlot(slots, await countKeys(node, slots)), hiddenCount: 0 }
+  const keys = slots === undefined ? await readNodeKeys(node, myself) : await countSome(node, slots)
   const { bySlot, hiddenCount } = keys
   const keyCount = [...bySlot.values()].reduce((sum, count) => sum + count, hiddenCount)
   const libraries = await librariesIfListed(node)
   return { holder, bySlot, facts: { nodeId: myself.nodeId, name: node.name, keyCount, hiddenCount, strayCount: strayCountOf(keys, myself), libraries: libraries && [...libraries.keys()] } }
+}
+
+async function countSome(node: TribNode, slots: readonly number[]): Promise<NodeKeys> {
+  const counts = await countKeys(node, slots)
+  return { bySlot: countsBySlot(slots, counts), hiddenCount: counts.reduce((left, count) => left - count, await keyCountOf(node)) }
 }
 
 async function countDistinct(slot: number, all: readonly Counted[]): Promise<number> {

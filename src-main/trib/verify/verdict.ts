@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { SampledKey } from '../key-sample.ts'
 import type { Activity } from './activity.ts'
-import { totalActivity, type NodeActivity } from './activity-log.ts'
+import { totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** All that a verdict rests on. */
@@ -14,6 +14,10 @@ export interface Evidence {
   /** Empty if this user may not read the servers' counters. */
   readonly activity: readonly NodeActivity[]
   readonly nowMs: number
+  /** Only some slots were compared, while others may be at two nodes. The nodes' totals say nothing then. */
+  readonly isPartial?: boolean | undefined
+  /** How many keys may lie at nodes that don't serve their slots. Without it, as many as before. */
+  readonly strays?: 'none' | 'any' | undefined
   /** The operation itself writes keys of these names, so they may have another type or expiry. */
   readonly mayOverwrite?: boolean | undefined
 }
@@ -28,7 +32,7 @@ export interface Verdict {
   readonly missing: readonly SampledKey[]
   /** Keys of the sample that have another type or expiry although no client has written. */
   readonly changed: readonly SampledKey[]
-  /** How many more keys than before lie where no client can reach them. */
+  /** How many keys were left where no client can reach them. */
   readonly strandedCount: number
   /** How many keys are gone of those whose slot was never known. */
   readonly lostHiddenCount: number
@@ -51,15 +55,15 @@ export function judge(evidence: Evidence): Verdict {
   const { before, after, found } = evidence
   const activity = totalActivity(evidence.activity)
   const missing = before.sample.filter((key, i) => found[i]?.type === 'none' && !isDue(key, evidence.nowMs))
-  const shortfalls = shortfallsOf(before, after, missing)
+  const shortfalls = withoutNewlyHidden(shortfallsOf(before, after, missing), evidence)
   const fewerCount = sumOf([...shortfalls.values()])
   const facts = {
     fewerCount,
     slots: [...shortfalls.keys()].sort((a, b) => a - b),
     missing,
     changed: changedKeys(evidence, activity),
-    strandedCount: Math.max(0, sumOf(after.nodes.map((node) => node.strayCount)) - sumOf(before.nodes.map((node) => node.strayCount))),
-    lostHiddenCount: lostHidden(evidence, activity),
+    strandedCount: strandedKeys(evidence),
+    lostHiddenCount: evidence.isPartial === true ? 0 : lostHidden(evidence, activity),
     lostLibraries: activity.libraryRemovals > 0 ? [] : lostLibraries(before, after),
     activity,
   }
@@ -77,6 +81,18 @@ function shortfallsOf(before: Snapshot, after: Snapshot, missing: readonly Sampl
   const sampled = Map.groupBy(missing, ({ key }) => keySlot(key))
   const all = before.counts.map(([slot, count]): [number, number] => [slot, Math.max(count - (now.get(slot) ?? 0), sampled.get(slot)?.length ?? 0)])
   return new Map(all.filter(([, count]) => count > 0))
+}
+
+/** A node that gives up its claim to a slot may hide its keys of it, until the next repair fetches them. */
+function withoutNewlyHidden(shortfalls: Map<number, number>, { before, after, strays }: Evidence): Map<number, number> {
+  if (strays !== 'any') return shortfalls
+  const hidden = sumOf(after.nodes.map(({ nodeId, hiddenCount }) => Math.max(0, hiddenCount - (before.nodes.find((node) => node.nodeId === nodeId)?.hiddenCount ?? hiddenCount))))
+  return sumOf([...shortfalls.values()]) <= hidden ? new Map<number, number>() : shortfalls
+}
+
+function strandedKeys({ before, after, strays }: Evidence): number {
+  const [earlier, now] = [before, after].map(({ nodes }) => sumOf(nodes.map((node) => node.strayCount))) as [number, number]
+  return strays === 'any' ? 0 : Math.max(0, now - (strays === 'none' ? 0 : earlier))
 }
 
 function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[], evidence: Evidence, activity: Activity): Verdict['outcome'] {
@@ -106,14 +122,15 @@ function doubtOf(shortfalls: readonly number[], nodes: readonly NodeActivity[], 
  * How many keys were due to expire. Servers count none that they drop while they load or import it. The sample shows some for sure, and
  * lets us estimate the rest.
  */
-function dueKeys({ before, found, nowMs, activity }: Evidence): { readonly sure: number; readonly possible: number } {
+function dueKeys({ before, found, nowMs, activity, isPartial }: Evidence): { readonly sure: number; readonly possible: number } {
   const { sample } = before
   const sure = sample.filter((key, i) => isDue(key, nowMs) && (found[i]?.type ?? 'none') === 'none').length
   const unsampled = keyCountOf(before) - sample.length
   const hasVolatile = sample.some((key) => key.type === 'none' || key.endsAtMs !== undefined) || activity.some(({ last, since }) => last.volatileKeys + since.expired > 0)
   if (unsampled <= 0 || !hasVolatile) return { sure, possible: sure }
   const mostInSample = sure + 4 * Math.sqrt(sure) + 10
-  return { sure, possible: sure + Math.ceil(unsampled * Math.min(1, mostInSample / Math.max(1, sample.length))) }
+  const estimate = Math.ceil(unsampled * Math.min(1, mostInSample / Math.max(1, sample.length)))
+  return { sure, possible: sure + Math.min(estimate, isPartial === true ? Infinity : volatileKeysGone(activity)) }
 }
 
 function isSuspect(missing: readonly SampledKey[], sample: readonly SampledKey[]): boolean {

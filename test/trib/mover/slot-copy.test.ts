@@ -53,7 +53,7 @@ describe('a slot that is copied', () => {
     expect(contentOf(target)).toEqual(before)
     expect(source.db.size).toBe(0)
     expect(source.migrating).toEqual(new Map([[SLOT, target.nodeId]]))
-    expect(cluster.events).toEqual([{ kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', keys }])
+    expect(cluster.events).toEqual([{ kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', commandCount: 1, keys }])
     // However many there are, their source is asked four times.
     expect(source.heard.map((command) => command.split(' ')[0])).toEqual(['CLUSTER', 'MGET', 'INFO', 'EVAL'])
   })
@@ -67,7 +67,7 @@ describe('a slot that is copied', () => {
     expect(contentOf(target)).toEqual(new Map(expected))
     expect(source.db.size).toBe(0)
     expect(target.heard.filter((command) => !command.startsWith('RESTORE'))).toEqual([`CLUSTER COUNTKEYSINSLOT ${SLOT}`])
-    expect(cluster.events).toEqual([{ kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', keys: [...before.keys()] }])
+    expect(cluster.events).toEqual([{ kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', commandCount: 1, keys: [...before.keys()] }])
   })
 
   it('is opened although its last key has gone since it was counted', async () => {

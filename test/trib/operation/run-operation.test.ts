@@ -136,7 +136,7 @@ describe('an operation', () => {
       await new Promise((resolve) => setTimeout(resolve, 1500))
     })
     await passTimeUntil(runOperation(plan, request()))
-    expect(events.map((event) => (event.kind === 'progress' ? event.keysDone : event.kind))).toEqual(['journal', 'step-begun', 'migration', 40, 'step-done', 'step-begun', 'step-done'])
+    expect(events.map((event) => (event.kind === 'progress' ? event.keysDone : event.kind))).toEqual(['journal', 'step-begun', 'migration', 40, 'step-done', 'step-begun', 'step-done', 'verified'])
     await vi.advanceTimersByTimeAsync(5000)
     expect(events.filter(({ kind }) => kind === 'progress')).toHaveLength(1)
   })
@@ -190,7 +190,7 @@ describe('an operation that failed half way', () => {
     await resumeOperation(operationId, request())
     const [first, second] = [1, 2].map((slot) => `Step ${slot} of 2: close slot ${slot} at 127.0.0.1:7001`)
     expect(readOperationLog(journalFolder, operationId).map((line) => line.slice(line.indexOf(' ') + 1))).toEqual([
-      first, '127.0.0.1:7001> CLUSTER SETSLOT 1 STABLE', second, '127.0.0.1:7001> CLUSTER SETSLOT 2 STABLE', expect.stringContaining('ERR not now'), second, '[WARNING] Careful',
+      first, '127.0.0.1:7001> CLUSTER SETSLOT 1 STABLE', second, '127.0.0.1:7001> CLUSTER SETSLOT 2 STABLE', expect.stringContaining('ERR not now'), second, '[WARNING] Careful', expect.stringContaining('[OK] Verified'),
     ])
   })
 

@@ -46,7 +46,7 @@ describe('trib del-node', () => {
     first.keysIn().set('{06S}', 'value')
     const { exitCode, lines, questions } = await trib(cluster, `del-node --drain 127.0.0.1:7002 ${first.nodeId}`, [' yes '])
     expect([exitCode, questions]).toEqual([0, ["Drain the node and remove it? (type 'yes' to accept): "]])
-    expect(withoutSlots(lines).slice(-3)).toEqual(['>>> 127.0.0.1:7004 as replica of 127.0.0.1:7002', FORGETTING, RESETTING])
+    expect(withoutSlots(lines).slice(-4)).toEqual(['>>> 127.0.0.1:7004 as replica of 127.0.0.1:7002', FORGETTING, RESETTING, '[OK] Verified: 1 key before and 1 after, counted in 1 slot at 3 nodes; type and expiry of 1 key (string).'])
     expect([slotCounts(), second.allKeys, replica.primaryId, knownBy(first)]).toEqual([[0, 8192, 8192], ['{06S}'], second.nodeId, []])
   })
 

@@ -32,7 +32,7 @@ describe('trib rebalance', () => {
     const { exitCode, lines, questions } = await rebalance('--threshold 0.05')
     expect([exitCode, questions, slotCounts()]).toEqual([0, [], [8192, 8192, 0]])
     expect(lines[0]).toBe('>>> Rebalancing across 2 nodes. Total weight = 2.00')
-    expect(lines.slice(-2)).toEqual(['Moving 8 slots from 127.0.0.1:7001 to 127.0.0.1:7002', '########'])
+    expect(lines.slice(-3)).toEqual(['Moving 8 slots from 127.0.0.1:7001 to 127.0.0.1:7002', '########', expect.stringContaining('[OK] Verified')])
     expect(lines.filter((line) => line.startsWith('Moving slot '))).toEqual([])
   })
 

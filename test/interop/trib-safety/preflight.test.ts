@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest'
+import { slotscope } from '../../support/program.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import type { TribCluster } from '../trib-cluster.ts'
+import { leaveStrays, namesIn, operationIn, sizesOf, slotsAt, threePrimaries, writeMixed } from './filled-cluster.ts'
+import { ROUNDS } from './rounds.ts'
+
+const WHAT = 'what trib asks before it moves keys'
+const reshard = (cluster: TribCluster, slots: number, ...more: string[]) => ['reshard', cluster.address(0), '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', String(slots), '--yes', ...more]
+
+/** Stops a reshard when its first slots have moved. @returns what it printed */
+async function stopped(cluster: TribCluster, signal: NodeJS.Signals, args: readonly string[]): Promise<string> {
+  let isSent = false
+  const { stdout } = await slotscope(['trib', ...args, '--json'], {
+    env: { XDG_DATA_HOME: cluster.journalFolder },
+    onOutput(text, child) {
+      if (!isSent && text.includes('"slot-moved"')) isSent = child.kill(signal)
+    },
+  })
+  return stdout
+}
+
+describe.skipIf((['redis-6.2', 'redis-7.4', 'redis-8.6', 'redis-8.8'] as const).some((kind) => isKindMissing(kind, WHAT)))('before keys move', () => {
+  it.each(ROUNDS)('a target that cannot load them is refused, whichever way they would go (round %i)', async () => {
+    const { cluster, source, target } = await threePrimaries(['redis-8.8', 'redis-8.6'])
+    await writeMixed(source, namesIn(5461, 200))
+    for (const args of [reshard(cluster, 3000), reshard(cluster, 3000, '--migration', 'atomic'), reshard(cluster, 3000, '--dry-run'), ['del-node', cluster.address(1), cluster.ids[0]!, '--drain', '--yes']]) {
+      const { code, stderr } = await cluster.trib(...args)
+      expect([await sizesOf(source, target), await slotsAt(source)]).toEqual([[200, 0], '0-5460'])
+      expect([code, stderr]).toEqual([1, expect.stringContaining('cannot load keys of type')])
+    }
+  })
+
+  it('so is a new shard that cannot, before it joins', async () => {
+    const { cluster, source } = await threePrimaries(['redis-8.8', 'redis-8.8', 'redis-8.8', 'redis-8.6'], 1)
+    await writeMixed(source, namesIn(5461, 200))
+    const { code, stderr } = await cluster.trib('grow', cluster.address(0), cluster.address(3), '--replicas', '0', '--yes')
+    expect([await cluster.keyTotal(), await source.text('cluster', 'info')]).toEqual([200, expect.stringContaining('cluster_known_nodes:3')])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('cannot load keys of type')])
+  })
+
+  it.each([['redis-8.6', 'redis-8.8', 'SIGINT', []], ['redis-6.2', 'redis-7.4', 'SIGKILL', ['--throttle', '2000']]] as const)('the plan says that a move from %s to %s cannot be rolled back; a rollback is refused, and resume ends it', async (older, newer, signal, more) => {
+    const { cluster, source, target } = await threePrimaries([older, newer])
+    await writeMixed(source, namesIn(3000, 4000))
+    const printed = await stopped(cluster, signal, reshard(cluster, 3000, ...more))
+    const operationId = /"operationId":"([^"]+)"/.exec(printed)![1]!
+    const back = await cluster.trib('rollback', operationId, '--yes')
+    expect([back.code, back.stderr]).toEqual([1, expect.stringContaining('cannot load keys of type')])
+    const on = await cluster.trib('resume', operationIn(back.stderr))
+    expect([on.code, await sizesOf(source, target)], on.stderr).toEqual([0, [0, 4000]])
+    expect(printed).toContain('This move cannot be rolled back')
+    expect(on.stdout).toContain('4000 keys before and 4000 after')
+  })
+
+  it('stray keys that the target hides are kept', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await source.call('set', '{b}own', 'value')
+    await leaveStrays(target, cluster.ids[0]!, ['{b}1', '{b}2', '{b}3', '{b}4', '{b}5'])
+    const { code, stdout, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')
+    expect([code, await target.call('cluster', 'countkeysinslot', 3300)], stdout + stderr).toEqual([0, 6])
+  })
+
+  it('a target without room is refused, and one that evicts does so only if that is allowed', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await writeMixed(source, namesIn(4000, 3500), 'v'.repeat(2000))
+    const usedBytes = Number(/used_memory:(\d+)/.exec(await target.text('info', 'memory'))![1])
+    for (const policy of ['noeviction', 'allkeys-lru']) {
+      await target.call('config', 'set', 'maxmemory', usedBytes + 2_000_000, 'maxmemory-policy', policy)
+      const { code, stderr } = await cluster.trib(...reshard(cluster, 4000))
+      expect([await sizesOf(source, target), await slotsAt(source)]).toEqual([[3500, 0], '0-5460'])
+      expect([code, stderr]).toEqual([1, expect.stringContaining('left under maxmemory')])
+    }
+    const { code, stdout, stderr } = await cluster.trib(...reshard(cluster, 4000, '--allow-eviction'))
+    expect([code, stdout.split('\n').slice(-3).join('\n')], stderr).toEqual([0, expect.stringMatching(/[1-9]\d+ evicted/)])
+  })
+})
