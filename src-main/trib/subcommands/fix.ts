@@ -15,6 +15,7 @@ import type { Step } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { CANNOT_MOVE_ON } from '../steps/move-slots.ts'
 import { rangesText } from '../transcript/lines.ts'
+import { verifyingRepair } from '../verify/repair.ts'
 import { reportCheck, type CheckResult } from './check.ts'
 import { askAboutDifferentKeys, type Ask } from './fix-different-keys.ts'
 import { readRepairFacts, withDoubts } from './fix-facts.ts'
@@ -53,7 +54,11 @@ const TOLD: readonly TribRefusalCode[] = [...CANNOT_MOVE_ON, 'BUSY_KEYS', 'MOVE_
  * Repairs what `check` finds, one kind after the other, each with a fresh view of the cluster.
  * @throws TribRefusal
  */
-export async function fix(request: FixRequest): Promise<FixResult> {
+export function fix(request: FixRequest): Promise<FixResult> {
+  return verifyingRepair(request, repairAll)
+}
+
+async function repairAll(request: FixRequest): Promise<FixResult> {
   const run = new FixRun(request)
   const views = new RepairViews(request)
   await clusterInfo(request)
