@@ -3,6 +3,7 @@ import { keySlot } from '../../engine/key-slot.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
+import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { dropCopies, dropKept } from '../safe-deletion.ts'
 import { serverFacts } from '../server-facts.ts'
@@ -10,6 +11,7 @@ import type { TribNode } from '../trib-node.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { sendDoubledOn } from './doubled-keys.ts'
 import { countKeys, countSelected, keysInSlots, setEverySlot } from './slot-commands.ts'
+import { splitDetails, splitHeadline, type SplitKeys } from './split-keys.ts'
 
 /** Room for keys that were created since they were counted. */
 const MORE_KEYS = 16
@@ -17,11 +19,13 @@ const MORE_KEYS = 16
 /**
  * Deletes the copies that a killed process left at a node that is importing their slots. The journal only says where to look: a copy is
  * deleted only after its key was seen at the slot's owner, or after its value was saved to disk.
+ * @returns the keys that turned out to be no copies
  * @throws TribRefusal, ConnectFailure
  */
-export async function dropLeftCopies(ownerId: string, context: StepContext): Promise<void> {
+export async function dropLeftCopies(ownerId: string, context: StepContext): Promise<SplitKeys[]> {
   const { copied } = context
-  if (copied === undefined) return
+  if (copied === undefined) return []
+  const splits: SplitKeys[] = []
   const holderId = await presentPrimary(copied.nodeId, context)
   const holder = await context.nodes.get(holderId)
   const named = new Set(slotsOf(copied.ranges))
@@ -42,9 +46,29 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
     // If another node has taken the place of the owner that handed these keys over, it doesn't redirect clients to them until it is told
     // to. Without this, the next run would also take them for copies of keys that clients have deleted.
     await setEverySlot(owner, handedOver, ['MIGRATING', holderId])
+    splits.push(...copies.splits)
   }
   // From now on the holder may get keys in other ways, and no later attempt must take those for copies.
   context.touch([])
+  return splits
+}
+
+/**
+ * Call this after `dropLeftCopies` when a replica has taken the source's place. What the target still has of the step's open slots are the
+ * keys themselves. Makes the new source send clients there, and finds the keys that it has served with another value meanwhile.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function reopenAtSuccessor({ sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>, context: StepContext): Promise<SplitKeys[]> {
+  const [owner, holder] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
+  const [touched, owned] = [new Set(slotsOf(context.touched)), new Set(slotsOf((await owner.view()).myself.slotRanges))]
+  const slots = (await holder.view()).myself.importing.map(({ slot }) => slot).filter((slot) => touched.has(slot) && owned.has(slot))
+  const counts = await countSelected(holder, slots)
+  const begun = slots.filter((_, i) => counts[i]! > 0)
+  await setEverySlot(owner, begun, ['MIGRATING', targetId])
+  const keys = await keysInSlots(holder, begun, counts.filter((count) => count > 0).map((count) => count + MORE_KEYS))
+  const copies = new LeftCopies(holder, owner, context)
+  await copies.settleOpened(keys.flat(), targetId)
+  return copies.splits
 }
 
 /**
@@ -60,6 +84,7 @@ async function importAgain(holder: TribNode, ownerId: string, slots: readonly nu
 }
 
 class LeftCopies {
+  readonly splits: SplitKeys[] = []
   private readonly holder: TribNode
   private readonly owner: TribNode
   private readonly context: StepContext
@@ -77,20 +102,43 @@ class LeftCopies {
   async settleOpened(keys: readonly Bytes[], holderId: string): Promise<void> {
     const { holder, owner, context } = this
     const { same, different } = await compareBusyKeys(owner, holder, keys)
-    const kept = await this.keep(different)
+    // A replica may have missed that a key had gone, while clients went on changing it at the holder.
+    const kept = different.length > 0 && (await this.ownerNow()) === 'successor' ? await this.keepSplit(different) : await this.keepCopies(different)
     await sendDoubledOn([...same, ...kept], { source: owner, target: holder, targetId: holderId }, context)
   }
 
   /** @returns the slots of which the holder has the keys themselves, not copies */
   async clear(keys: readonly Bytes[]): Promise<number[]> {
     const { holder, owner, context } = this
-    const { different } = await compareBusyKeys(owner, holder, keys)
+    const { same, different } = await compareBusyKeys(owner, holder, keys)
     const changed = new Set(different)
     const { gone } = await dropCopies({ holder, owner, keys: keys.filter((key) => !changed.has(key)), onEvent: context.onEvent })
     const mayHaveGone = gone.length === 0 ? undefined : await this.slotsThatMayHaveGone(keys, gone)
     const handedOver = new Set(gone.map(keySlot).filter((slot) => mayHaveGone?.has(slot)))
-    await this.takeAside([...different, ...gone.filter((key) => !handedOver.has(keySlot(key)))])
+    const split = new Set(await this.splitOf(different, same, handedOver))
+    const stale = [...different.filter((key) => !split.has(key)), ...gone.filter((key) => !handedOver.has(keySlot(key)))]
+    const kept = [...(await this.keepSplit([...split])), ...(await this.keepCopies(stale))]
+    await dropKept({ holder, keys: kept, onEvent: context.onEvent }, context.asideFolder ?? '')
     return [...handedOver]
+  }
+
+  /**
+   * Finds the keys that had moved, and that clients have created anew at an owner who didn't know that. A slot was only copied if the owner
+   * lacks none of its keys and has some of them unchanged. Where nothing shows that, a successor's keys count as split.
+   */
+  private async splitOf(different: readonly Bytes[], same: readonly Bytes[], handedOver: ReadonlySet<number>): Promise<Bytes[]> {
+    if (different.length === 0) return []
+    const isSuccessor = (await this.ownerNow()) === 'successor'
+    const onlyCopied = new Set(same.map(keySlot))
+    return different.filter((key) => handedOver.has(keySlot(key)) || (isSuccessor && !onlyCopied.has(keySlot(key))))
+  }
+
+  /** Whether the owner is the process that the keys came from, the same node after a restart, or a replica that took its place. */
+  private async ownerNow(): Promise<'same' | 'restarted' | 'successor'> {
+    const { runId } = await serverFacts(this.owner)
+    if (runId !== undefined && runId === this.context.copied?.ownerRun) return 'same'
+    const { myself } = await this.owner.view()
+    return this.context.nodes.planOf(myself.nodeId).role === 'replica' ? 'successor' : 'restarted'
   }
 
   /**
@@ -100,28 +148,36 @@ class LeftCopies {
    * restarted owner doesn't know those it opened just before it stopped.
    */
   private async slotsThatMayHaveGone(keys: readonly Bytes[], gone: readonly Bytes[]): Promise<{ has(slot: number): boolean }> {
-    const { runId } = await serverFacts(this.owner)
-    if (runId !== undefined && runId === this.context.copied?.ownerRun) return new Set()
-    const { myself } = await this.owner.view()
-    const wasReplica = this.context.nodes.planOf(myself.nodeId).role === 'replica'
-    if (wasReplica) return { has: () => true }
+    const ownerNow = await this.ownerNow()
+    if (ownerNow !== 'restarted') return { has: () => ownerNow === 'successor' }
     // Handing over deletes all keys of a slot at once. Clients don't delete most of them in that same moment.
     const countIn = (some: readonly Bytes[], slot: number): number => some.filter((key) => keySlot(key) === slot).length
     const emptied = slotsOf(this.context.copied?.unanswered ?? []).filter((slot) => countIn(gone, slot) * 2 > countIn(keys, slot))
     return new Set(emptied)
   }
 
-  private async takeAside(keys: readonly Bytes[]): Promise<void> {
+  private async keepSplit(keys: readonly Bytes[]): Promise<Bytes[]> {
     const { asideFolder = '', onEvent } = this.context
-    await dropKept({ holder: this.holder, keys: await this.keep(keys), onEvent }, asideFolder)
+    const kept = await this.keep(keys)
+    if (kept.length === 0) return kept
+    const split = { keys: kept, holder: this.holder.name, owner: this.owner.name, folder: asideFolder }
+    this.splits.push(split)
+    // Said at once, because this process may not live to the end of the step.
+    onEvent({ kind: 'warning', text: splitHeadline(split) })
+    for (const text of splitDetails(split)) onEvent({ kind: 'note', text })
+    return kept
+  }
+
+  private async keepCopies(keys: readonly Bytes[]): Promise<Bytes[]> {
+    const { asideFolder = '', onEvent } = this.context
+    const kept = await this.keep(keys)
+    if (kept.length > 0) onEvent({ kind: 'note', text: `${this.holder.name} had copies of ${kept.length} key(s) that clients have changed or deleted since. They are kept on disk; to bring them back: slotscope trib restore HOST:PORT ${asideFolder}` })
+    return kept
   }
 
   /** @returns the keys whose values are on disk now */
   private async keep(keys: readonly Bytes[]): Promise<Bytes[]> {
-    const { asideFolder, onEvent } = this.context
-    if (keys.length === 0 || asideFolder === undefined) return []
-    const kept = await keepAside(this.holder, keys, asideFolder)
-    if (kept.length > 0) onEvent({ kind: 'note', text: `${this.holder.name} had copies of ${kept.length} key(s) that clients have changed or deleted since. They are kept on disk; to bring them back: slotscope trib restore HOST:PORT ${asideFolder}` })
-    return kept
+    const { asideFolder } = this.context
+    return keys.length === 0 || asideFolder === undefined ? [] : keepAside(this.holder, keys, asideFolder)
   }
 }

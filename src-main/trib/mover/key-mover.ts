@@ -9,6 +9,7 @@ import { dropCopies } from '../safe-deletion.ts'
 import { BatchSize } from './batch-size.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { migrateCommand } from './migrate-command.ts'
+import { isGraceOver } from './stopping.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
 
 const ATTEMPTS = 4
@@ -45,16 +46,19 @@ export class KeyMover {
 
   /**
    * Moves keys slot by slot, because MIGRATE takes keys of one slot only. The commands for slots with few keys go out in one write.
-   * @throws TribRefusal BUSY_KEYS, MOVE_FAILED
+   * When the operation is stopped, the keys go on for a moment without the throttle, so that their slots can be closed.
+   * @throws TribRefusal BUSY_KEYS, MOVE_FAILED, CANCELLED
    */
   async move(keysBySlot: readonly (readonly Bytes[])[]): Promise<void> {
+    const { meter, signal } = this.context
     for (const turn of this.turns(keysBySlot)) {
+      if (isGraceOver(signal)) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.', '      Their slot stays open until you resume or roll back.'])
       const keyCount = turn.reduce((sum, batch) => sum + batch.length, 0)
-      await this.context.meter.admit(keyCount)
+      await meter.admit(keyCount, signal)
       const startedAt = performance.now()
       await this.migrate(turn)
       this.batch.learn(keyCount, performance.now() - startedAt)
-      this.context.meter.keysMoved(keyCount)
+      meter.keysMoved(keyCount)
     }
   }
 

@@ -35,6 +35,11 @@ export class MoveMeter {
     return this.throttle.keysPerSecond !== undefined
   }
 
+  /** Undefined without a throttle. */
+  get mostKeysPerSecond(): number | undefined {
+    return this.throttle.keysPerSecond
+  }
+
   /** A meter that begins at 0, with the same throttle. */
   again(): MoveMeter {
     return new MoveMeter(this.onEvent, this.throttle)

@@ -12,6 +12,8 @@ const LEAST_SLOTS = 8
 const TARGET_MS = 250
 /** In open slots clients pay for ASK, so not too many keys are in open slots at once. */
 const MOST_KEYS = 128_000
+/** So many keys move in a moment, whatever the throttle. */
+const LEAST_KEYS = 1000
 
 /**
  * Chooses how many slots change their state together. Every slot that is handed over is broadcast to all nodes, which costs more the more
@@ -34,12 +36,14 @@ export class ChunkSize {
 /**
  * Cuts a move into chunks: many slots in each while they are empty, few when they are full. Keeps the order of the slots.
  * @param size is read anew for each chunk
+ * @param keysPerSecond the throttle. A chunk has a second's worth of keys, because a stop finishes the open slots at full speed.
  */
-export function* chunksOf(slots: readonly number[], counts: readonly number[], size: { readonly current: number }): Generator<SlotChunk> {
+export function* chunksOf(slots: readonly number[], counts: readonly number[], size: { readonly current: number }, keysPerSecond: () => number | undefined = () => undefined): Generator<SlotChunk> {
   let first = 0
   let keys = 0
   for (let i = 0; i < slots.length; i++) {
-    const isFull = i > first && (i - first >= size.current || keys + counts[i]! > MOST_KEYS)
+    const mostKeys = Math.max(LEAST_KEYS, Math.min(keysPerSecond() ?? MOST_KEYS, MOST_KEYS))
+    const isFull = i > first && (i - first >= size.current || keys + counts[i]! > mostKeys)
     if (isFull) {
       yield { slots: slots.slice(first, i), counts: counts.slice(first, i) }
       first = i

@@ -42,7 +42,7 @@ export class SlotCopier {
   }
 
   /**
-   * Moves those of the slots that can be copied. The target must be importing them, and the source must not have opened them.
+   * Moves those of the slots that can be copied, until the operation is stopped. The target must be importing them, and the source must not have opened them.
    * @param opened collects the slots for which the source now redirects clients, even if this ends with a failure
    * @throws TribRefusal, ConnectFailure
    */
@@ -70,7 +70,8 @@ export class SlotCopier {
   private async copySlot({ slot, keyCount }: SlotWithKeys, opened: Set<number>): Promise<void> {
     // A crowded slot would pass a throttle in one burst.
     if (isCrowded({ keyCount }) && (this.hasCrowdedFailed || this.context.meter.isThrottled)) return
-    await this.context.meter.admit(keyCount)
+    await this.context.meter.admit(keyCount, this.context.signal)
+    if (this.context.signal?.aborted === true) return
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)
     if (outcome.isOpen) {
       opened.add(slot)

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { inEachDatabase } from '../databases.ts'
@@ -8,6 +9,7 @@ import { rangesOf } from '../plan/slot-ranges.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
+import { cancelDeadExports } from './atomic/dead-exports.ts'
 import { BigKeyWatch, keySizes, refuseBigKeys } from './big-keys.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
@@ -18,14 +20,17 @@ import { waitForOldPackets } from './old-packets.ts'
 import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
 import { countKeys, countSelected, keysInSlots, setSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
+import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
 import { tryTarget } from './target-probe.ts'
 import { MOST_COPIED_BYTES } from './worth-copying.ts'
 
 /** How many keys of one slot are fetched at once. */
 const FETCH_KEYS = 4000
+const TRIM_MS = 60_000
+const TRIM_POLL_MS = 100
 
 /** Reasons for which a move ends although each node has said what became of all keys. Then there is nothing to clear up. */
-const ANSWERED: readonly TribRefusalCode[] = ['CANCELLED', 'BIG_KEYS', 'BUSY_KEYS', 'TARGET_REFUSES']
+const ANSWERED: readonly TribRefusalCode[] = ['BIG_KEYS', 'BUSY_KEYS', 'TARGET_REFUSES']
 
 interface BegunChunk {
   readonly chunk: SlotChunk
@@ -79,6 +84,7 @@ export class SlotMover {
   static async prepare(move: SlotMove, context: StepContext): Promise<SlotMover> {
     const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
     await refuseOldAuthentication(source, context.access.credentials)
+    await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
     const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
     return new SlotMover(move, context, source, target, { targetAddress, watch, sourceRun: runId, clockDifferenceMs: differenceMs })
@@ -89,6 +95,7 @@ export class SlotMover {
     try {
       await this.moveAll()
     } catch (error) {
+      if (isStop(error)) throw await stoppedMove(this.move, this.source, this.target)
       if (!(error instanceof TribRefusal) || !ANSWERED.includes(error.code)) await this.clearUp()
       throw error
     }
@@ -105,21 +112,36 @@ export class SlotMover {
     const [counts] = await Promise.all([countKeys(this.source, this.move.slots), this.findHalfMoved()])
     this.context.meter.expect(counts.length, counts.reduce((sum, count) => sum + count, 0))
     try {
-      for (const chunk of chunksOf(this.move.slots, counts, this.chunkSize)) {
-        if (this.context.signal?.aborted === true) {
-          await this.finishing
-          throw new TribRefusal('CANCELLED', ['*** Stopped at a safe point: no slot is open.'])
-        }
+      for (const chunk of chunksOf(this.move.slots, counts, this.chunkSize, () => this.context.meter.mostKeysPerSecond)) {
+        await this.endIfStopped()
         const begun = await this.begin(chunk)
-        await this.finishing
+        await this.takeTurn(begun)
         this.finishing = this.finish(begun)
         // It is awaited with the next chunk. Until then its failure must not count as unhandled.
         this.finishing.catch(() => undefined)
       }
       await this.finishing
+      await this.endIfStopped()
     } finally {
       await this.finishing.catch(() => undefined)
       await this.telling
+    }
+  }
+
+  private async endIfStopped(): Promise<void> {
+    if (this.context.signal?.aborted !== true) return
+    await this.finishing
+    throw stoppedAtSafePoint()
+  }
+
+  /** Waits for the chunk before. If that fails, or the operation is stopped, this one must not stay open. */
+  private async takeTurn(begun: BegunChunk): Promise<void> {
+    try {
+      await this.finishing
+      await this.endIfStopped()
+    } catch (error) {
+      if (error instanceof TribRefusal) await this.backOut(begun)
+      throw error
     }
   }
 
@@ -168,15 +190,19 @@ export class SlotMover {
   }
 
   /**
-   * Called when the target takes no more keys. Hands over the slots whose keys it has already, and closes the others. Only slots that were
+   * Called when a chunk can't go on. Hands over the slots whose keys the target has already, and closes the others. Only slots that were
    * half moved before stay open, because the source redirects clients to the target for some of their keys.
    */
   private async backOut(begun: BegunChunk): Promise<void> {
     const { chunk: { slots }, owned, opened } = begun
     const halfMoved = new Set((await this.source.view()).myself.migrating.map(({ slot }) => slot))
     await this.closeUnused(slots.filter((slot) => !owned.has(slot) && !opened.has(slot) && !halfMoved.has(slot)))
-    await this.finishing
-    await this.finishSome(begun, slots.filter((slot) => opened.has(slot)))
+    const finishOpened = (): Promise<void> => this.finishSome(begun, slots.filter((slot) => opened.has(slot)))
+    const [before] = await Promise.allSettled([this.finishing])
+    if (before.status === 'fulfilled') return finishOpened()
+    // The earlier failure is the one to report. Whatever stays open is in the journal.
+    if (before.reason instanceof TribRefusal) await Promise.allSettled([finishOpened()])
+    throw before.reason
   }
 
   /** Finishes those slots of the chunk that the source has opened. */
@@ -196,7 +222,10 @@ export class SlotMover {
       throw refused.refusal
     }
     const openedAt = performance.now()
-    await this.moveKeys(slots)
+    await this.moveKeys(slots).catch(async (error: unknown) => {
+      if (isStop(error)) await this.finishEmptied(begun)
+      throw error
+    })
     const movedAt = performance.now()
     await this.handOver(slots.filter((slot) => !owned.has(slot)), slots)
     this.chunkSize.learn(slots.length, performance.now() - movedAt + openedAt - startedAt + importMs)
@@ -205,6 +234,13 @@ export class SlotMover {
       this.context.onEvent({ kind: 'slot-moved', slot, source: this.source.name, target: this.target.name, keyCount: counts[i]! })
     })
     await this.context.verification?.afterBatch({ ...this.move, slots })
+  }
+
+  /** Hands over the slots of the chunk that have no key left at the source. */
+  private async finishEmptied(begun: BegunChunk): Promise<void> {
+    const { slots } = begun.chunk
+    const left = await countKeys(this.source, slots)
+    await this.finishSome(begun, slots.filter((_, i) => left[i] === 0))
   }
 
   /**
@@ -217,6 +253,7 @@ export class SlotMover {
     for (const source of await inEachDatabase(this.source)) {
       for (const [i, slot] of slots.entries()) {
         if (counts[i] === 0) continue
+        await this.endIfStopped()
         const [keys = []] = await keysInSlots(source, [slot], [counts[i]! + 16])
         const sizes = await keySizes(source, keys)
         const big = this.watch.bigOf(slot, keys, sizes)
@@ -233,12 +270,25 @@ export class SlotMover {
    * @returns the slots that the target owns already
    */
   private async import(slots: readonly number[]): Promise<ReadonlySet<number>> {
-    const atTarget = await setSlots(this.target, slots, ['IMPORTING', this.move.sourceId])
+    const atTarget = await this.setImporting(slots)
     const owned = new Set(slots.filter((_, i) => atTarget[i]?.includes('already the owner') === true))
     const refusedAt = slots.findIndex((slot, i) => atTarget[i] !== undefined && !owned.has(slot))
     if (refusedAt === -1) return owned
     await this.closeUnused(slots.filter((slot, i) => atTarget[i] === undefined && !this.halfMoved.has(slot)))
     throw this.refusalOf(atTarget[refusedAt]!, this.target, slots[refusedAt]!)
+  }
+
+  /**
+   * Redis refuses a slot while it deletes what an atomic migration has left of it, so this waits for that.
+   * @returns the error of each slot, if any
+   */
+  private async setImporting(slots: readonly number[]): Promise<(Bytes | undefined)[]> {
+    const endsAt = performance.now() + TRIM_MS
+    for (;;) {
+      const errors = await setSlots(this.target, slots, ['IMPORTING', this.move.sourceId])
+      if (!errors.some((error) => error?.includes('pending trim job')) || performance.now() > endsAt || this.context.signal?.aborted === true) return errors
+      await delay(TRIM_POLL_MS)
+    }
   }
 
   /**

@@ -1,3 +1,4 @@
+import { gravestFailure } from '../mover/stopping.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 
 /** If more sources fed one target at the same time, they would only wait for each other, and so would their clients. */
@@ -25,7 +26,7 @@ export async function runInLanes(moves: readonly NumberedMove[], run: (move: Num
     if (running.size === 0) break
     running.delete(await Promise.race(running.values()))
   }
-  if (failures.length > 0) throw failures[0]
+  if (failures.length > 0) throw gravestFailure(failures)
 }
 
 function startable(waiting: readonly NumberedMove[], running: readonly NumberedMove[]): NumberedMove[] {

@@ -95,10 +95,14 @@ class ImportRun {
     this.context.onEvent({ kind: 'note', text: `*** Importing ${keyCount} keys from DB ${this.step.db}` })
     this.context.meter.expect(0, keyCount)
     for await (const keys of scanKeys(this.source)) {
-      if (this.context.signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+      this.refuseStopped()
       await this.importBatch(keys.filter((key) => !this.copiedBefore.has(key)))
     }
     this.refuseFailures(keyCount)
+  }
+
+  private refuseStopped(): void {
+    if (this.context.signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
   }
 
   /** Reads what an earlier process has sent. Keys that have arrived must not be overwritten with the source's value again. */
@@ -117,6 +121,7 @@ class ImportRun {
   private async importBatch(keys: readonly Bytes[]): Promise<void> {
     if (keys.length === 0) return
     await this.context.meter.admit(keys.length, this.context.signal)
+    this.refuseStopped()
     const targets = keys.map((key) => this.owners.ownerOf(key))
     const commands = keys.map((key, i) =>
       migrateCommand({

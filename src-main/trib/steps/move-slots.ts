@@ -1,10 +1,11 @@
 import { settleLeftMigrations } from '../mover/atomic/left-migrations.ts'
-import { dropLeftCopies } from '../mover/copies.ts'
+import { dropLeftCopies, reopenAtSuccessor } from '../mover/copies.ts'
 import { followSources } from '../mover/follow-source.ts'
 import { nameOwner } from '../mover/hearing.ts'
 import { moveSlots as moveThem } from '../mover/move-slots.ts'
 import { countKeys, isOnlyWithMasters, setSlots } from '../mover/slot-commands.ts'
 import { SlotMover } from '../mover/slot-mover.ts'
+import { failAfterSplits, type SplitKeys } from '../mover/split-keys.ts'
 import { turnRound } from '../mover/turn-round.ts'
 import { waitUntilReady } from '../mover/wait-until-ready.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
@@ -29,9 +30,7 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     if (ends.sourceId === ends.targetId) return
     const slots = slotsOf(step.ranges)
     await settleLeftMigrations('finish', ends, context)
-    await followSources(ends.targetId, context)
-    await dropLeftCopies(ends.sourceId, context)
-    await moveThem({ ...ends, slots }, context)
+    await failAfterSplits(await clearKeys(step, ends, context), () => moveThem({ ...ends, slots }, context))
   },
 
   async lack({ targetId, ranges }, context) {
@@ -51,7 +50,7 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     if (touched.length === 0) return false
     const ends = await presentEnds(step, context)
     if (ends.sourceId === ends.targetId || (await statesOf(touched, ends, context)).open.length === 0) return false
-    await endMoves(touched, ends, context)
+    await failAfterSplits(await clearMoves(step, ends, context), async () => void (await endMoves(touched, ends, context)))
     return true
   },
 
@@ -62,13 +61,32 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     const present = await presentEnds(step, context)
     // If the source has become a replica of the target, it is made a primary again below.
     const ends = present.sourceId === present.targetId ? { sourceId: step.sourceId, targetId: present.targetId } : present
-    const { moved, started } = await endMoves(touched, ends, context)
-    const back = [...moved, ...started].sort((a, b) => a - b)
-    if (back.length === 0) return
-    await tellSource(moved, ends, context)
-    await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
-    await moveThem({ sourceId: ends.targetId, targetId: ends.sourceId, slots: back }, context)
+    await failAfterSplits(await clearMoves(step, ends, context), () => moveBack(touched, ends, context))
   },
+}
+
+/** Ends the migrations, and clears the copies, that an earlier process has left. */
+async function clearMoves(planned: Ends, ends: Ends, context: StepContext): Promise<SplitKeys[]> {
+  await settleLeftMigrations('cancel', ends, context)
+  await settleLeftMigrations('cancel', { sourceId: ends.targetId, targetId: ends.sourceId }, context)
+  return clearKeys(planned, ends, context)
+}
+
+/** Leaves each key of the open slots at one node only. */
+async function clearKeys(planned: Ends, ends: Ends, context: StepContext): Promise<SplitKeys[]> {
+  await followSources(ends.targetId, context)
+  const splits = await dropLeftCopies(ends.sourceId, context)
+  const hasFailedOver = ends.sourceId !== planned.sourceId && context.touched.length > 0
+  return hasFailedOver ? [...splits, ...(await reopenAtSuccessor(ends, context))] : splits
+}
+
+async function moveBack(touched: readonly number[], ends: Ends, context: StepContext): Promise<void> {
+  const { moved, started } = await endMoves(touched, ends, context)
+  const back = [...moved, ...started].sort((a, b) => a - b)
+  if (back.length === 0) return
+  await tellSource(moved, ends, context)
+  await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
+  await moveThem({ sourceId: ends.targetId, targetId: ends.sourceId, slots: back }, context)
 }
 
 /**
@@ -77,10 +95,6 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
  * @returns the slots that the target owned before (`moved`), and those that it owns only now (`started`)
  */
 async function endMoves(touched: readonly number[], ends: Ends, context: StepContext): Promise<{ readonly moved: readonly number[]; readonly started: readonly number[] }> {
-  await settleLeftMigrations('cancel', ends, context)
-  await settleLeftMigrations('cancel', { sourceId: ends.targetId, targetId: ends.sourceId }, context)
-  await followSources(ends.targetId, context)
-  await dropLeftCopies(ends.sourceId, context)
   const { open, moved } = await statesOf(touched, ends, context)
   const started = await closeUnstarted(open, ends, context)
   await moveOn(started, ends, context)

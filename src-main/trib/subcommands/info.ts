@@ -4,7 +4,11 @@ import { blockOf, loadCluster, type ClusterView } from '../cluster-view.ts'
 import { keyCountOf } from '../databases.ts'
 import type { Finding, TribListener } from '../event.ts'
 import { missingNodeFindings } from '../findings.ts'
-import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { countKeys } from '../mover/slot-commands.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
+
+const MIGRATION_FIELDS = ['cluster_slot_migration_active_tasks', 'cluster_slot_migration_active_trim_running']
 
 export interface InfoRequest extends TribAccess {
   readonly seed: NodeAddress
@@ -46,9 +50,20 @@ async function readPrimaries(view: ClusterView): Promise<PrimaryInfo[]> {
   return Promise.all(
     primaries.map(async (one) => {
       const { nodeId, address, slotCount, replicaCount } = blockOf(one, view)
-      return { nodeId, address, keyCount: await keyCountOf(one.node), slotCount, replicaCount }
+      return { nodeId, address, keyCount: await countOnce(one.node), slotCount, replicaCount }
     }),
   )
+}
+
+/**
+ * Redis has the keys of an atomic migration in its total at both ends: at the target while they arrive, and at the source until it has
+ * trimmed them. Meanwhile they count only where their slots are served.
+ */
+async function countOnce(node: TribNode): Promise<number> {
+  const [total, { info, myself }] = await Promise.all([keyCountOf(node), node.view()])
+  if (!MIGRATION_FIELDS.some((field) => Number(info.get(field) ?? 0) > 0)) return total
+  const counts = await countKeys(node, [...new Set([...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)])])
+  return counts.reduce((sum, count) => sum + count, 0)
 }
 
 function report(view: ClusterView, primaries: readonly PrimaryInfo[], onEvent: TribListener): InfoResult {

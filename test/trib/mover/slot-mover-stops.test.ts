@@ -12,7 +12,7 @@ const CLEARED = { slots: [] }
 const start = (slots: readonly number[] = SLOTS): ModelCluster => ModelCluster.start([...slots, 100])
 
 /** Who serves each slot, as both ends say, and which slots are open at either. */
-function slotsOf({ source, target }: ModelCluster, slots: readonly number[] = SLOTS): unknown {
+function slotsOf({ source, target }: ModelCluster, slots: readonly number[] = SLOTS): Record<'atSource' | 'atTarget' | 'open', number[]> {
   return {
     atSource: slots.filter((slot) => source.slots.owns(slot)), atTarget: slots.filter((slot) => target.slots.owns(slot)),
     open: [...new Set([...source.slots.migrating.keys(), ...target.slots.importing.keys()])].sort((a, b) => a - b),
@@ -24,12 +24,29 @@ describe('a move that is stopped', () => {
     const slots = Array.from({ length: 70 }, (_, slot) => slot)
     const cluster = start(slots)
     const keys = cluster.fill([3, 68])
-    cluster.target.when(/SETSLOT 5 IMPORTING/, () => void cluster.stop.abort())
+    cluster.target.when(/SETSLOT 65 IMPORTING/, () => void cluster.stop.abort())
     expect(await cluster.refusal(slots)).toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped at a safe point: no slot is open.'] })
     expect(slotsOf(cluster, slots)).toEqual({ atSource: slots.slice(64), atTarget: slots.slice(0, 64), open: [] })
     expect(new Map([...cluster.target.keys(), ...cluster.source.keys()])).toEqual(keys)
     expect(cluster.source.keysIn(68)).toHaveLength(keys.size / 2)
-    expect(cluster.touched.map((one) => one.slots)).toEqual([slots.slice(0, 64)])
+    expect(cluster.touched.map((one) => one.slots)).toEqual([slots.slice(0, 64), slots.slice(64)])
+  })
+
+  it('closes the slots of which no key has moved yet', async () => {
+    const cluster = start()
+    const keys = cluster.fill(SLOTS)
+    cluster.target.when(/SETSLOT 2 IMPORTING/, () => void cluster.stop.abort())
+    expect(await cluster.refusal(SLOTS)).toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped at a safe point: no slot is open.'] })
+    expect(slotsOf(cluster)).toEqual({ atSource: SLOTS, atTarget: [], open: [] })
+    expect(cluster.source.keys()).toEqual(keys)
+  })
+
+  it('names a slot that was half moved before, and still is', async () => {
+    const cluster = start()
+    cluster.fill(SLOTS)
+    cluster.open([2])
+    cluster.stop.abort()
+    expect((await cluster.refusal(SLOTS)).lines).toEqual(['*** Stopped with 1 slot(s) still open from 127.0.0.1:7000 to 127.0.0.1:7001: 2. Clients reach all their keys. Resume or roll back to close them.'])
   })
 })
 
@@ -165,7 +182,7 @@ describe('a node that refuses the change of a slot', () => {
     const cluster = start(slots)
     cluster.target.when(/SETSLOT 3 NODE/, () => failed('ERR not now'))
     expect((await cluster.refusal(slots)).lines).toEqual(['[ERR] Node 127.0.0.1:7001 refused the change of slot 3: ERR not now'])
-    expect(cluster.target.slots.owns(69)).toBe(false)
+    expect(slotsOf(cluster, slots.slice(64))).toEqual({ atSource: slots.slice(64), atTarget: [], open: slotsOf(cluster, []).open.filter((slot) => slot < 64) })
   })
 })
 
@@ -233,7 +250,7 @@ it('slots without an answer are journalled as ranges, in whichever order they we
 it('a move that is stopped tells of a failure in its last slots, and not of a safe point', async () => {
   const slots = Array.from({ length: 70 }, (_, slot) => slot)
   const cluster = start(slots)
-  cluster.target.when(/SETSLOT 5 IMPORTING/, () => void cluster.stop.abort())
+  cluster.target.when(/SETSLOT 65 IMPORTING/, () => void cluster.stop.abort())
   cluster.target.when(/SETSLOT 3 NODE/, () => failed('ERR not now'))
   expect(await cluster.refusal(slots)).toMatchObject({ code: 'MOVE_FAILED' })
 })

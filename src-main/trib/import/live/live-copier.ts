@@ -114,7 +114,8 @@ export class LiveCopier {
       while (at < keys.length) {
         this.refuseStopped()
         const batch = keys.slice(at, (at += Math.max(1, Math.min(MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
-        await meter?.admit(batch.length)
+        await meter?.admit(batch.length, this.parts.context.signal)
+        this.refuseStopped()
         await this.copyBatch(batch, isTold)
         meter?.keysMoved(batch.length)
       }

@@ -1,11 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../../engine/bytes.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
+import { presentPrimary } from '../../operation/present-primary.ts'
 import type { SlotMove } from '../../plan/plan-primary.ts'
 import { rangesOf, slotsOf } from '../../plan/slot-ranges.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { countKeys } from '../slot-commands.ts'
+import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
+import { cancelDeadExports } from './dead-exports.ts'
 import { ATOMIC_SERVERS } from './offered-dialect.ts'
 
 const POLL_MS = 50
@@ -22,6 +25,7 @@ const STALLED_MS = 3_600_000
 const TURN_MS = 600_000
 /** How long to wait until the source hears of the new owner over the cluster bus. */
 const GOSSIP_MS = 10_000
+const SAY_EVERY_MS = 3000
 
 /** What became of a move: all slots moved, or the server refused the rest, in its own words. */
 export type AtomicOutcome = 'moved' | { readonly refusal: Bytes }
@@ -38,7 +42,8 @@ interface Job {
 export class AtomicMover {
   private readonly move: SlotMove
   private readonly context: StepContext
-  private readonly ends: MigrationEnds
+  /** The source changes in a failover. */
+  private ends: MigrationEnds
   private readonly server: AtomicServer
 
   private constructor(move: SlotMove, context: StepContext, ends: MigrationEnds, dialect: AtomicDialect) {
@@ -64,22 +69,25 @@ export class AtomicMover {
     const first = new Set(await this.context.verification?.firstBatch({ ...this.move, slots }))
     const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst))]
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
-      if (this.context.signal?.aborted === true) throw cancelled()
+      if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       this.context.touch(job.slots)
-      const begun = await this.begin(job)
-      if ('refusal' in begun) return begun
-      const refusal = await this.follow(job, begun.name)
+      const refusal = await this.migrate(job)
       if (refusal !== undefined) return { refusal }
     }
     return 'moved'
   }
 
   private async begin(job: Job): Promise<{ readonly name: Bytes } | { readonly refusal: Bytes }> {
-    const endsAt = performance.now() + TURN_MS
+    const startedAt = performance.now()
+    let saidAt = startedAt
     for (;;) {
       const begun = await this.server.begin(this.ends, rangesOf(job.slots))
-      if (!('refusal' in begun) || !isBusy(begun.refusal) || performance.now() > endsAt) return begun
-      if (this.context.signal?.aborted === true) throw cancelled()
+      if (!('refusal' in begun) || !isBusy(begun.refusal) || performance.now() - startedAt > TURN_MS) return begun
+      if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
+      if (performance.now() - saidAt > SAY_EVERY_MS) {
+        saidAt = performance.now()
+        this.context.onEvent({ kind: 'waiting', text: `Another migration must end before slots can move to ${this.ends.target.name}: ${begun.refusal}`, elapsedMs: Math.round(saidAt - startedAt) })
+      }
       await delay(POLL_MS * 4)
     }
   }
@@ -88,20 +96,37 @@ export class AtomicMover {
    * @returns undefined after success, else why the servers could not do it: they lack each other's password (`primaryauth`), or something
    * failed. Nothing has moved then, and the slots can still go key by key.
    */
-  private async follow(job: Job, name: Bytes): Promise<Bytes | undefined> {
-    const { outcome, message } = await followMigration(this.server, this.ends, name, this.context)
-    if (outcome === 'success') {
-      await this.account(job)
-      return undefined
+  private async migrate(job: Job): Promise<Bytes | undefined> {
+    for (;;) {
+      const begun = await this.begin(job)
+      if ('refusal' in begun) return begun.refusal
+      const report = await followMigration(this.server, this.ends, begun.name, this.context)
+      const hasFailedOver = await this.followSource()
+      if (report.outcome === 'success') {
+        await this.account(job)
+        return undefined
+      }
+      const { source, target } = this.ends
+      await cancelDeadExports(source, target, job.slots)
+      if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
+      if (hasFailedOver || wasDisplaced(report)) continue
+      return `${source.name} to ${target.name} ${report.outcome === 'failed' ? 'failed' : 'was cancelled'}${report.message === '' ? '' : `: ${report.message}`}`
     }
-    if (this.context.signal?.aborted === true) throw cancelled()
-    const { source, target } = this.ends
-    return `${source.name} to ${target.name} ${outcome === 'failed' ? 'failed' : 'was cancelled'}${message === '' ? '' : `: ${message}`}`
+  }
+
+  /** Goes on with the replica that has taken the source's place, and waits for one if the source is lost. @returns false if none has */
+  private async followSource(): Promise<boolean> {
+    const { ends, context } = this
+    const presentId = await presentPrimary(ends.sourceId, context)
+    // A source that gave away its last slot has become a replica of the target.
+    const sourceId = presentId === ends.targetId ? ends.sourceId : presentId
+    this.ends = { ...ends, sourceId, source: await context.nodes.get(sourceId) }
+    return sourceId !== ends.sourceId
   }
 
   private async account({ slots, counts }: Job): Promise<void> {
     await this.untilSourceKnows(slots)
-    await this.context.verification?.afterBatch({ ...this.move, slots })
+    await this.context.verification?.afterBatch({ ...this.move, sourceId: this.ends.sourceId, slots })
     const { meter, onEvent } = this.context
     meter.keysMoved(counts.reduce((sum, count) => sum + count, 0), slots.length)
     slots.forEach((slot, i) => onEvent({ kind: 'slot-moved', slot, source: this.ends.source.name, target: this.ends.target.name, keyCount: counts[i]! }))
@@ -154,8 +179,9 @@ function isBusy(words: string): boolean {
   return words.includes('already in progress')
 }
 
-function cancelled(): TribRefusal {
-  return new TribRefusal('CANCELLED', ['*** Stopped at a safe point: no slot is open.'])
+/** Redis cancels an import that waits for its retry when the target is asked for another. */
+function wasDisplaced({ outcome, message }: MigrationReport): boolean {
+  return outcome === 'cancelled' && message.includes('new import requested')
 }
 
 function* jobsOf(slots: readonly number[], counts: readonly number[]): Generator<Job> {

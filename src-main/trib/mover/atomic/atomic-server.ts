@@ -36,7 +36,7 @@ export interface AtomicServer {
    */
   begin(ends: MigrationEnds, ranges: readonly SlotRange[]): Promise<{ readonly name: Bytes } | { readonly refusal: Bytes }>
   /**
-   * The migrations between these two nodes that the server knows of, newest first.
+   * The migrations to the target that the server knows of, newest first. With Redis they may come from any source, which changes in a failover.
    * @throws TribRefusal, ConnectFailure
    */
   reports(ends: MigrationEnds): Promise<MigrationReport[]>

@@ -2,6 +2,7 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { slotsOf } from '../../plan/slot-ranges.ts'
 import type { AtomicServer, MigrationEnds } from './atomic-server.ts'
 import { followMigration } from './atomic-mover.ts'
+import { cancelDeadExports } from './dead-exports.ts'
 import { ATOMIC_SERVERS, offeredDialects } from './offered-dialect.ts'
 
 /**
@@ -13,8 +14,9 @@ export async function settleLeftMigrations(how: 'finish' | 'cancel', { sourceId,
   if (context.touched.length === 0) return
   const [source, target] = await Promise.all([context.nodes.get(sourceId), context.nodes.get(targetId)])
   const ends: MigrationEnds = { source, target, sourceId, targetId }
-  const dialects = new Set([...(await offeredDialects(source)), ...(await offeredDialects(target))])
-  for (const dialect of dialects) await settle(how, ATOMIC_SERVERS[dialect], ends, context)
+  const [atSource, atTarget] = await Promise.all([offeredDialects(source), offeredDialects(target)])
+  for (const dialect of atSource) if (atTarget.has(dialect)) await settle(how, ATOMIC_SERVERS[dialect], ends, context)
+  await cancelDeadExports(source, target, slotsOf(context.touched))
 }
 
 async function settle(how: 'finish' | 'cancel', server: AtomicServer, ends: MigrationEnds, context: StepContext): Promise<void> {

@@ -39,19 +39,26 @@ describe('Redis 8.4', () => {
     expect(await redisMigration.begin(ends, RANGES)).toEqual({ refusal })
   })
 
-  it('tells how its imports from the source stand', async () => {
+  it('begins no import that would cancel one which waits for its retry', async () => {
+    target.when(STATUS, () => listed(task({ state: 'failed' })))
+    expect(await redisMigration.begin(ends, RANGES)).toEqual({ refusal: 'ERR task task is already in progress, and is being tried again' })
+    expect(target.heard).toEqual(['CLUSTER MIGRATION STATUS ALL'])
+  })
+
+  it('tells how its imports stand, also one that goes on from another source after a failover', async () => {
     target.when(STATUS, () => listed(
       task({ state: 'failed', last_error: 'no password', retries: '2' }),
       task({ id: 'done', slots: '5-5 x6-7 8-9x', state: 'completed' }),
       task({ id: 'ended', state: 'canceled' }),
       task({ operation: 'migrate' }),
-      task({ source: third.nodeId }),
+      task({ id: 'other', state: 'connecting', source: third.nodeId }),
       { operation: 'import', source: source.nodeId },
     ))
     expect(await redisMigration.reports(ends)).toEqual([
       { name: 'task', ranges: RANGES, state: 'failed', outcome: 'running', message: 'no password', retries: 2 },
       { name: 'done', ranges: [[5, 5]], state: 'completed', outcome: 'success', message: '', retries: 0 },
       { name: 'ended', ranges: RANGES, state: 'canceled', outcome: 'cancelled', message: '', retries: 0 },
+      { name: 'other', ranges: RANGES, state: 'connecting', outcome: 'running', message: '', retries: 0 },
       { name: '', ranges: [], state: '', outcome: 'running', message: '', retries: 0 },
     ])
   })

@@ -21,10 +21,10 @@ beforeEach(() => {
   left = []
 })
 
-/** One end speaks its own dialect, and a migration goes on whenever somebody asks. */
+/** Both ends offer one dialect, and a migration goes on whenever somebody asks. */
 function serve(dialect: 'valkey' | 'redis'): void {
   const server = dialect === 'valkey' ? source : target
-  for (const one of [source, target]) one.when(/^COMMAND INFO/, () => `*2\r\n${(['valkey', 'redis'] as const).map((name) => (one === server && name === dialect ? array(['command']) : '*-1\r\n')).join('')}`)
+  for (const one of [source, target]) one.when(/^COMMAND INFO/, () => `*2\r\n${(['valkey', 'redis'] as const).map((name) => (name === dialect ? array(['command']) : '*-1\r\n')).join('')}`, Infinity)
   const fields = ({ name, slots, state }: (typeof left)[number]): string[] => dialect === 'valkey'
     ? ['operation', 'EXPORT', 'name', name, 'target_node', target.nodeId, 'slot_ranges', slots, 'state', state]
     : ['operation', 'import', 'id', name, 'source', source.nodeId, 'slots', slots, 'state', state]
