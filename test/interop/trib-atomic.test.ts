@@ -26,7 +26,9 @@ interface AtomicNodes {
 }
 
 const EMBEDDED = (['valkey', 'redis'] as const).map((dialect): AtomicNodes => ({ name: `the commands of ${dialect}`, kind: 'slotscope', dialect, arguments: ['--atomic-slot-migration', dialect] }))
-const REAL = isKindMissing('valkey-9', 'atomic slot migration of real servers') ? [] : [{ name: KIND_NAMES['valkey-9'], kind: 'valkey-9', dialect: 'valkey', arguments: [] } satisfies AtomicNodes]
+const REAL = ([['valkey-9', 'valkey'], ['redis-8.8', 'redis']] as const)
+  .filter(([kind]) => !isKindMissing(kind, 'atomic slot migration of real servers'))
+  .map(([kind, dialect]): AtomicNodes => ({ name: KIND_NAMES[kind], kind, dialect, arguments: [] }))
 const NODES: readonly AtomicNodes[] = [...EMBEDDED, ...REAL]
 
 describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect, arguments: extra }) => {

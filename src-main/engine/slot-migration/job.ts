@@ -40,6 +40,8 @@ export interface MigrationJob {
   state: MigrationState
   /** Why it failed the last time. */
   message: string
+  /** How far it had come then. */
+  stoppedIn: MigrationState
   retries: number
   /** Unix milliseconds. */
   readonly createdAtMs: number
@@ -51,9 +53,9 @@ export interface MigrationJob {
   pausedAtMs: number | undefined
 }
 
-/** Whether it has ended for good. A failed migration that this node will retry has not. */
+/** Whether it has ended for good. A pulled migration that has failed has not: both ends keep it until it is retried or cancelled. */
 export function isOver(job: MigrationJob): boolean {
-  return job.state === 'success' || job.state === 'cancelled' || (job.state === 'failed' && !isRetried(job))
+  return job.state === 'success' || job.state === 'cancelled' || (job.state === 'failed' && !job.isPulled)
 }
 
 /** Whether it has failed and this node will retry it. */

@@ -4,7 +4,7 @@ import type { Bytes } from '../bytes.ts'
 import type { ClusterRuntime } from '../bus/cluster-runtime.ts'
 import { openEventOf } from '../ports/dial.ts'
 import { requestBytes } from '../resp/request-bytes.ts'
-import { describeJob, isUnderWay, type MigrationJob, type MigrationState } from './job.ts'
+import { describeJob, isOver, isUnderWay, type MigrationJob, type MigrationState } from './job.ts'
 import type { MigratingNode } from './migrating-node.ts'
 import { MigrationLink } from './migration-link.ts'
 
@@ -94,10 +94,10 @@ export abstract class MigrationSession {
   end(state: 'success' | 'failed' | 'cancelled', message = ''): void {
     if (!this.isActive) return
     const { job, deps: { node } } = this
+    job.stoppedIn = job.state
     this.enter(state)
     job.message = message
-    job.endedAtMs = node.clock.nowMs()
-    if (state === 'failed') job.retries++
+    if (isOver(job)) job.endedAtMs = node.clock.nowMs()
     node.log(state === 'failed' ? 'warning' : 'notice', `Slot migration ${describeJob(job)} finished. State: ${state}, Message: ${message === '' ? 'none' : message}`)
     this.release()
     this.link?.close()

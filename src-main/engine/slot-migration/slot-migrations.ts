@@ -70,9 +70,12 @@ export class SlotMigrations {
     return job
   }
 
-  /** Exports slots to a node that asked for them over this connection. */
+  /** Exports slots to a node that asked for them over this connection. A failed export goes on if this is its retry, and gives way if not. */
   acceptPull(request: MigrationRequest, { socket, pendingInput }: TakenSocket): void {
-    this.newExport(this.keep('export', request)).accept(socket, pendingInput)
+    const retried = this.pending('export').find(({ name, state }) => name === request.name && state === 'failed')
+    this.cancel((job) => job !== retried && job.state === 'failed', 'new migration requested')
+    if (retried !== undefined) this.reset(retried)
+    this.newExport(retried ?? this.keep('export', request)).accept(socket, pendingInput)
   }
 
   /** Imports slots from a node that offered them over this connection. */
@@ -86,7 +89,7 @@ export class SlotMigrations {
     for (const job of jobs) {
       const session = this.sessionOf(job)
       if (session !== undefined) session.end('cancelled', reason)
-      else this.drop(job)
+      else this.drop(job, reason)
     }
     return jobs.length
   }
@@ -96,7 +99,7 @@ export class SlotMigrations {
     if (!this.isActive) return
     const found = this.node.commands.find(args)
     if (found === undefined) return
-    if (found.spec.name === 'flushall' || found.spec.name === 'flushdb') return this.failAll('Data was flushed')
+    if (found.spec.name === 'flushall' || found.spec.name === 'flushdb') return this.flushed(found.spec.name)
     const [first] = this.exports.size === 0 ? [] : this.node.commands.keyIndexes(found.spec, args)
     if (first === undefined) return
     const slot = keySlot(args[first]!)
@@ -113,6 +116,12 @@ export class SlotMigrations {
     for (const session of [...this.exports, ...this.imports]) session.ownershipChanged()
   }
 
+  /** Redis cancels its migrations, and Valkey lets them fail. */
+  private flushed(command: string): void {
+    this.cancel(({ isPulled }) => isPulled, command)
+    this.failAll('Data was flushed')
+  }
+
   failAll(message: string): void {
     for (const session of [...this.exports, ...this.imports]) session.fail(message)
   }
@@ -122,7 +131,7 @@ export class SlotMigrations {
     if (this.jobs.length === 0) return
     const nowMs = this.node.clock.nowMs()
     for (const session of [...this.exports, ...this.imports]) session.tick(nowMs)
-    for (const job of this.jobs) if (isRetried(job) && this.sessionOf(job) === undefined && nowMs - job.updatedAtMs >= RETRY_MS) this.pull(job)
+    for (const job of this.jobs) if (isRetried(job) && this.sessionOf(job) === undefined && nowMs - job.updatedAtMs >= RETRY_MS) this.pull(this.reset(job))
     if (this.jobs.length > LOG_LENGTH) this.jobs = this.jobs.filter((job, i) => i < LOG_LENGTH || !isOver(job))
   }
 
@@ -136,7 +145,7 @@ export class SlotMigrations {
     const { clock, random } = this.node
     const nowMs = clock.nowMs()
     const job: MigrationJob = {
-      name: name ?? random.hex(NAME_LENGTH), role, spans, sourceId, targetId, isPulled, state: 'waiting', message: '', retries: 0,
+      name: name ?? random.hex(NAME_LENGTH), role, spans, sourceId, targetId, isPulled, state: 'waiting', message: '', stoppedIn: 'waiting', retries: 0,
       createdAtMs: nowMs, startedAtMs: nowMs, updatedAtMs: nowMs, ackedAtMs: nowMs, endedAtMs: undefined, pausedAtMs: undefined,
     }
     this.jobs = [job, ...this.jobs]
@@ -161,10 +170,16 @@ export class SlotMigrations {
     const owners = new Set(job.spans.map(([first]) => this.node.cluster!.core.slotOwner(first)?.id))
     const [owner] = owners
     if (owners.size === 1 && owner !== undefined) job.sourceId = owner
-    job.state = 'waiting'
-    job.ackedAtMs = this.node.clock.nowMs()
     const session = this.newImport(job)
     this.soon(() => session.isActive && session.begin())
+  }
+
+  /** Makes a failed migration ready for its next try. */
+  private reset(job: MigrationJob): MigrationJob {
+    job.state = 'waiting'
+    job.retries++
+    job.ackedAtMs = this.node.clock.nowMs()
+    return job
   }
 
   private deps(ended: () => void): MigrationDeps {
@@ -184,7 +199,9 @@ export class SlotMigrations {
   }
 
   /** Cancels a migration that is only waiting for a retry. */
-  private drop(job: MigrationJob): void {
+  private drop(job: MigrationJob, reason: string): void {
+    job.message = reason
+    job.stoppedIn = job.state
     job.state = 'cancelled'
     job.updatedAtMs = this.node.clock.nowMs()
     job.endedAtMs = job.updatedAtMs

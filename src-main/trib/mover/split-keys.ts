@@ -30,7 +30,7 @@ export function splitDetails({ keys, owner, folder }: SplitKeys): string[] {
     ...keys.slice(0, MOST_NAMED).map((key) => `      - ${keyText(key)}`),
     ...(keys.length > MOST_NAMED ? [`      and ${keys.length - MOST_NAMED} more`] : []),
     `      The cluster keeps the values of ${owner}. The earlier values are saved in ${folder}`,
-    `      To get one back, rename its key, and then: slotscope trib restore ${owner} ${folder}`,
+    `      To get one back, rename its key. Then, once the lost node is back or forgotten: slotscope trib restore ${owner} ${folder}`,
   ]
 }
 

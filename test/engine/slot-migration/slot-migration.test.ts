@@ -189,17 +189,18 @@ describe('atomic slot migration between two of our nodes', () => {
     expect(await pair.ownerOf(0, pair.second)).toBe(pair.firstId)
   })
 
-  it('fails when either side is flushed, so that nothing old comes back', async () => {
+  it('ends when either side is flushed, so that nothing old comes back', async () => {
     await first('set', `${ZERO}:a`, '1')
     const pulled = await pull('0', '0')
     await pulled.untilSaid('SNAPSHOT-EOF')
     await first('flushall')
-    await pair.untilState(pair.first, 'failed')
-    expect((await pair.jobs(pair.first))[0]!['message']).toBe('Data was flushed')
+    await pair.untilState(pair.first, 'cancelled')
+    expect((await pair.jobs(pair.first))[0]!['message']).toBe('flushall')
     pulled.close()
     const pushed = await push('0', '0')
     await second('flushall')
     await pair.untilState(pair.second, 'failed')
+    expect((await pair.jobs(pair.second))[0]!['message']).toBe('Data was flushed')
     pushed.close()
   })
 
@@ -217,8 +218,8 @@ describe('atomic slot migration between two of our nodes', () => {
   it('is tried again by a target that pulls, until it succeeds or is cancelled', async () => {
     const busy = await pull('5', '6')
     const id = (await second('cluster', 'migration', 'import', '0', '1')) as string
-    await until('it has failed', async () => Number((await pair.tasks(pair.second))[0]!['retries']) > 0)
-    expect((await pair.tasks(pair.second))[0]).toMatchObject({ id, last_error: 'ERR another ASM task is already in progress' })
+    await until('it has failed', async () => (await pair.tasks(pair.second))[0]!['state'] === 'failed')
+    expect((await pair.tasks(pair.second))[0]).toMatchObject({ id, last_error: expect.stringContaining('-ERR Another ASM task is already in progress') as string })
     expect(await second('cluster', 'migration', 'cancel', 'id', id)).toBe(1)
     expect((await pair.tasks(pair.second))[0]).toMatchObject({ id, state: 'canceled' })
     await first('set', `${ZERO}:a`, 'v')

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../bytes.ts'
 import { type ClusterNode, isReplica } from '../../cluster/node.ts'
 import { ReplyError } from '../../reply-error.ts'
-import { isRetried, type MigrationJob, type MigrationState, spansText } from '../../slot-migration/job.ts'
+import { type MigrationJob, type MigrationRole, type MigrationState, spansText } from '../../slot-migration/job.ts'
 import { type SlotSpan, slotsOfSpans, spansOfSlots, spansOverlap, spanText } from '../../slot-migration/slot-spans.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
@@ -57,9 +57,9 @@ function startImport(ctx: CommandContext, args: readonly Bytes[]): void {
   const source = sourceOf(ctx, slots, spans)
   const { myself } = clusterOf(ctx).core
   if (source === myself) throw new ReplyError('ERR this node is already the owner of the slot range')
-  // Only one migration may run at a time. One that is only waiting for a retry is cancelled to make room.
-  if (slotMigrations.pending().some((job) => !isRetried(job))) throw new ReplyError('ERR another ASM task is already in progress')
-  slotMigrations.cancel(isRetried, 'new import requested')
+  // Only one migration may run at a time. One that has failed is cancelled to make room.
+  if (slotMigrations.pending().some(({ state }) => state !== 'failed')) throw new ReplyError('ERR another ASM task is already in progress')
+  slotMigrations.cancel(({ state }) => state === 'failed', 'new import requested')
   ctx.reply.bulk(slotMigrations.importFrom({ spans, sourceId: source.id, targetId: myself.id, isPulled: true }).name)
 }
 
@@ -97,6 +97,18 @@ function readTaskId(args: readonly Bytes[]): Bytes | undefined {
   return isId ? args[4] : undefined
 }
 
+/** Why a task failed last, in Redis's form. We have one connection where it has two, so the second has no state. */
+function lastError({ message, state, stoppedIn, role }: MigrationJob): Bytes {
+  if (message === '') return ''
+  const words = state === 'cancelled' ? `Cancelled due to ${message}` : failureWords(message, role)
+  return `${words} (state: ${WORDS[stoppedIn]}, rdb_channel_state: none)`
+}
+
+function failureWords(message: string, role: MigrationRole): string {
+  if (message.startsWith('Connection lost')) return role === 'export' ? 'Main and RDB channel clients are disconnected.' : 'Main channel - Connection is closed'
+  return message.startsWith('ERR ') ? `Main channel - Failed to sync with source node: Error reply to CLUSTER SYNCSLOTS SYNC from the source: -${message}` : message
+}
+
 function writeTask({ reply }: CommandContext, job: MigrationJob): void {
   const hasPaused = job.role === 'export' && job.state === 'success' && job.endedAtMs !== undefined && job.pausedAtMs !== undefined
   const fields: readonly (readonly [Bytes, Bytes | number])[] = [
@@ -106,8 +118,8 @@ function writeTask({ reply }: CommandContext, job: MigrationJob): void {
     ['dest', job.targetId],
     ['operation', job.role === 'import' ? 'import' : 'migrate'],
     ['state', WORDS[job.state]],
-    ['last_error', job.message],
-    ['retries', job.role === 'import' && job.isPulled ? job.retries : 0],
+    ['last_error', lastError(job)],
+    ['retries', job.retries],
     ['create_time', job.createdAtMs],
     ['start_time', job.startedAtMs ?? NEVER],
     ['end_time', job.endedAtMs ?? NEVER],

@@ -66,7 +66,7 @@ function sync(ctx: CommandContext, args: readonly Bytes[]): void {
   if (next < args.length) throw syntaxError()
   if (owner !== core.myself) throw new ReplyError('ERR Slots are not served by this node.')
   if (openBySetslot(ctx) !== undefined) throw new ReplyError('ERR all slot states must be STABLE to start a slot migration task.')
-  if (ctx.node.slotMigrations.pending().some((job) => job.isPulled)) throw new ReplyError('ERR another ASM task is already in progress')
+  if (ctx.node.slotMigrations.pending().some((job) => job.isPulled && job.state !== 'failed')) throw new ReplyError('ERR Another ASM task is already in progress')
   const request: MigrationRequest = { name, spans, sourceId: core.myself.id, targetId, isPulled: true }
   refusePendingOutput(ctx)
   ctx.node.slotMigrations.acceptPull(request, ctx.client.takeOver())
