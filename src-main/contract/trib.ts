@@ -2,12 +2,13 @@ import * as v from 'valibot'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import type { MovedNode } from '../explorer/moved-node-data.ts'
 import type { ChangePreview, ChangeProgress, KnownBackup } from '../trib/change-data.ts'
-import type { FindingCode } from '../trib/event.ts'
+import type { FindingCode, Verified } from '../trib/event.ts'
 import { address, host, id, port, slot } from './fields.ts'
 
 /* Checking a cluster, and changing it: plan, preview, run, stop, resume, roll back. */
 
 export type { ChangePreview, KnownBackup, PlannedMove } from '../trib/change-data.ts'
+export type { Verified } from '../trib/event.ts'
 
 const operationId = v.pipe(v.string(), v.maxLength(100), v.regex(/^[\w-]+$/))
 /** A node id, the start of one, or host:port. */
@@ -65,6 +66,7 @@ const settings = v.object({
   keysPerSecond: v.optional(speed),
   replace: flag,
   moveBigKeys: flag,
+  allowsEviction: flag,
 })
 
 export const tribSchemas = {
@@ -169,6 +171,8 @@ export interface EndedOperation extends ChangeOrigin {
   /** ISO 8601; undefined for operations of earlier releases. */
   readonly endedAt: string | undefined
   readonly outcome: 'done' | 'rolled-back'
+  /** Undefined if it touched no key, and for operations of earlier releases. */
+  readonly verified?: Verified | undefined
   /** A live import can be taken back even now. */
   readonly isReversible?: boolean | undefined
   readonly stepCount: number

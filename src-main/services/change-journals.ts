@@ -29,7 +29,7 @@ export function unfinishedOf({ header, done, isRollingBack, failure }: JournalSt
 }
 
 export function endedOf(journal: JournalState): EndedOperation {
-  return { ...factsOf(journal.header), endedAt: journal.endedAt, outcome: journal.outcome ?? 'done', isReversible: isReversible(journal) }
+  return { ...factsOf(journal.header), endedAt: journal.endedAt, outcome: journal.outcome ?? 'done', isReversible: isReversible(journal), verified: journal.verified }
 }
 
 function factsOf(header: JournalState['header']): Omit<EndedOperation, 'endedAt' | 'outcome'> {

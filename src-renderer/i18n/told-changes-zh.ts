@@ -40,9 +40,17 @@ const WAYS: readonly Rule[] = [
   [/^(\S+) has keys in several databases, and servers mix up.*$/, (node) => `${node} 的键分布在多个数据库中，整体迁移时服务器会弄混对它们的写入。`],
   [/^A slot is open at one of the nodes\.$/, '其中一个节点上有正在迁移的槽。'],
   [/^(\S+) has keys of these slots already\.$/, (node) => `${node} 上已有这些槽的键。`],
+  [/^(\S+) may not be able to load every key of (\S+)\.$/, (target, source) => `${target} 可能无法加载 ${source} 的所有键。`],
+  [/^(\S+) has little room left under maxmemory\.$/, (node) => `${node} 的内存已接近 maxmemory。`],
+  [/^(\S+) has (\d+) key\(s\) of slots that it does not serve\.(?: Keys move.*)?$/, (node, count) => `${node} 上有 ${count} 个键属于不由它负责的槽。逐键迁移不会删除它们。`],
+  [/^(\S+) runs (.+), which is newer than any server that trib was tested on\.(.*)$/, (node, name, more) => `${node} 运行的 ${name} 比 trib 测试过的所有服务器都新。${more === '' ? '' : '将使用 MIGRATE 逐键迁移。'}`],
+  [/^(\S+) lacks function libraries of (\S+), or has other code for them: (.+)\.$/, (target, source, names) => `${target} 缺少 ${source} 的这些函数库，或其代码不同：${names}。`],
 ]
 
 const WARNINGS: readonly Rule[] = [
+  [/^This move cannot be rolled back: (\S+) cannot load keys from (\S+), which is newer\.$/, (source, target) => `此迁移无法回滚：${target} 的版本较新，${source} 无法加载来自它的键。`],
+  [/^(\S+) lacks modules that (\S+) has: (.+)\. A key of their types will stop the move\.$/, (target, source, names) => `${target} 缺少 ${source} 的这些模块：${names}。遇到这些类型的键时，迁移会停止。`],
+  [/^Node (\S+) has (.+) left under maxmemory, and would get about (.+?B)\. It will evict keys \((\S+)\)\.$/, (node, free, size, policy) => `${node} 距 maxmemory 还剩 ${free}，却将收到约 ${size}。它会淘汰键（${policy}）。`],
   [/^Not every key of (\S+) could be checked in time\..*$/, (node) => `未能及时检查 ${node} 的所有键。大键会在迁移其所在的槽之前被发现。`],
   [/^Node (\S+) was not told about (\d+) moved slots, and will learn of them by gossip: (.+)$/, (node, count, why) => `未能告知 ${node} 有 ${count} 个槽已迁移，它会通过 gossip 得知：${why}`],
   [/^Moving slots from (\S+) to (\S+) key by key, because they cannot be moved as a whole: (.+)$/s, (from, to, why) => `从 ${from} 到 ${to} 的槽改为逐键迁移，因为无法整体迁移：${why}`],
@@ -128,6 +136,10 @@ const REFUSALS: readonly Rule[] = [
   [/^Node (\S+) has (\d+) key\(s\), and its master does not answer.*$/, (node, count) => `${node} 有 ${count} 个键，而它的主节点没有响应：这些可能是唯一的副本。`],
   [/^Node (\S+) has (\d+) key\(s\) (?:that would be lost|of slots that it does not serve).*$/s, (node, count) => `${node} 有 ${count} 个会丢失的键。请先修复集群，把它们移到所属节点。`],
   [/^Gave up after (\d+) s\..*$/s, (seconds) => `等待 ${seconds} 秒后放弃。`],
+  [/^Node (\S+) cannot load keys of type (\S+) from (\S+): .*$/s, (node, type, source) => `${node} 无法加载来自 ${source} 的 ${type} 类型的键。请升级它，或选择其他目标。`],
+  [/^Node (\S+) has (.+) left under maxmemory, and would get about (.+?B)\.\s+(It would evict)?.*$/s, (node, free, size, evicts) => `${node} 距 maxmemory 还剩 ${free}，却将收到约 ${size}。请调高 maxmemory${evicts ? '，或允许它淘汰键' : ''}。`],
+  [/^Verification failed: (\S+) has evicted (\d+) keys? while.*$/s, (node, count) => `验证失败：${node} 在接收槽期间淘汰了 ${count} 个键。请调高它的 maxmemory。`],
+  [/^Verification failed: (\d+) keys? unaccounted for, in slots? (.+?)\.(?:\s+(.*))?$/s, (count, slots, more = '') => `验证失败：有 ${count} 个键去向不明，位于槽 ${slots}。${more}`],
   [/^Verification failed: (.+)$/s, (why) => `验证失败：${why}`],
   [/^there is no (?:such (?:change|operation)|unfinished operation with this name)$/, '它已经不存在了。'],
 ]

@@ -1,5 +1,5 @@
 import type { CallAnswers } from '../../src-main/contract/contract.ts'
-import type { ChangeInfo, ChangeOrigin, EndedOperation, UnfinishedOperation } from '../../src-main/contract/trib.ts'
+import type { ChangeInfo, ChangeOrigin, EndedOperation, UnfinishedOperation, Verified } from '../../src-main/contract/trib.ts'
 import { isUnderWay } from './change-progress.ts'
 
 export type HistoryState = 'running' | 'elsewhere' | 'unfinished' | 'done' | 'rolled-back' | 'given-up' | 'failed'
@@ -21,6 +21,7 @@ export interface HistoryEntry {
   readonly startedBy?: string | undefined
   /** It is done, and can still be taken back. */
   readonly isReversible?: boolean | undefined
+  readonly verified?: Verified | undefined
   /** Why it stopped; in English. */
   readonly message: string | undefined
   readonly isRollingBack: boolean
@@ -38,6 +39,7 @@ export function historyOf({ changes, unfinished, ended }: CallAnswers['trib.chan
     message: undefined,
     isRollingBack: false,
     isReversible: operation.isReversible,
+    verified: operation.verified,
   }))
   const journalled = new Set([...open, ...over].map(({ operationId }) => operationId))
   const others = changes.filter(({ operationId }) => operationId === undefined || !journalled.has(operationId)).map(ofChange)

@@ -33,3 +33,9 @@ it('Redis 7.0.12 to 7.2.1 keep their doubts about a slot', () => {
 it('Valkey takes a slot that its source does not claim, and maybe a server that nobody knows', () => {
   expect([REDIS_7, OURS, VALKEY_8, NAMELESS_FORK, ''].map((info) => readServerFacts(info).takesUnclaimedImports)).toEqual([false, false, true, true, true])
 })
+
+it('a server newer than any that the tests run is named, and opens no slots in scripts', () => {
+  const infos = [REDIS_7.replace('7.0.15', '8.8.9'), REDIS_7.replace('7.0.15', '8.10.0'), VALKEY_8.replace('8.0.1', '9.1.4'), VALKEY_8.replace('8.0.1', '10.0.0'), OURS, '']
+  expect(infos.map((info) => readServerFacts(info).untestedName)).toEqual([undefined, 'Redis 8.10.0', undefined, 'Valkey 10.0.0', undefined, undefined])
+  expect(infos.slice(0, 2).map((info) => readServerFacts(info).opensSlotsInScripts)).toEqual([true, false])
+})

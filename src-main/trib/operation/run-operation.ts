@@ -90,7 +90,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
     const past = resumable(operationId, folder)
     if (past.isRollingBack) await refuseHalfUndone(past, context)
-    const keyByKey = await preflightAgain(past, 'forward', context)
+    const keyByKey = await preflightAgain(past, 'forward', folder, context)
     await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, keyByKey }, async (checked) => {
       const { journal } = Journal.reopen(folder, operationId)
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
@@ -107,7 +107,7 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   const folder = folderOfJournal(request, operationId)
   const { header } = reversible(operationId, folder)
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
-    const keyByKey = await preflightAgain(reversible(operationId, folder), 'back', context)
+    const keyByKey = await preflightAgain(reversible(operationId, folder), 'back', folder, context)
     // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
     await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey }, async (checked) => {
       const { journal, state } = Journal.reopen(folder, operationId)
@@ -117,15 +117,18 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   })
 }
 
-/** A refusal leaves the journal as it is, so the other direction stays open. */
-async function preflightAgain(past: JournalState, direction: 'forward' | 'back', context: OperationContext): Promise<Preflight['keyByKey']> {
+/** The journal keeps only the reason of a refusal, so the other direction stays open. */
+async function preflightAgain(past: JournalState, direction: 'forward' | 'back', folder: string, context: OperationContext): Promise<Preflight['keyByKey']> {
   const { plan, operationId } = past.header
   try {
     const { keyByKey, warnings } = await preflightOperation(plan, direction, context, past)
     if (direction === 'forward') for (const text of warnings) context.onEvent({ kind: 'warning', text })
     return keyByKey
   } catch (error) {
-    throw withAdvice(error, { operationId })
+    const { journal } = Journal.reopen(folder, operationId)
+    journal.append({ record: 'failed', step: 0, message: error instanceof Error ? error.message : String(error) })
+    journal.close()
+    throw withAdvice(error, journal)
   }
 }
 
@@ -204,7 +207,7 @@ async function withCluster(plan: OperationPlan, operationId: string, settings: M
 }
 
 /** Adds how to go on. The user must know, whatever stopped the operation. */
-function withAdvice(error: unknown, { operationId }: Pick<Journal, 'operationId'>): unknown {
+function withAdvice(error: unknown, { operationId }: Journal): unknown {
   const refusal = asRefusal(error)
   if (!(refusal instanceof TribRefusal)) return refusal
   return new TribRefusal(refusal.code, [...refusal.lines, `      To continue: slotscope trib resume ${operationId}`, `      To undo:     slotscope trib rollback ${operationId}`], operationId)

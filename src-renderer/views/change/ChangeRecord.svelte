@@ -10,6 +10,7 @@
   import { getApp } from '../../state/app.svelte.ts'
   import ShellCommand from '../inspector/ShellCommand.svelte'
   import FinishDialog from './FinishDialog.svelte'
+  import VerifiedKeys from './VerifiedKeys.svelte'
 
   const { entry, connection }: { entry: HistoryEntry; connection: ConnectionInfo } = $props()
   const app = getApp()
@@ -73,6 +74,7 @@
     <button type="button" class="button" data-testid="change-runbook" onclick={save}><Icon name="copy" size={14} />{text.save}</button>
   </header>
   {#if entry.message}<p class="message">{app.messages.told(entry.message)}</p>{/if}
+  {#if entry.verified}<VerifiedKeys verified={entry.verified} />{/if}
   {#if entry.steps.length > 0}
     <ol>{#each entry.steps as step, index (index)}<li>{app.messages.told(step)}</li>{/each}</ol>
     {#if entry.stepCount > entry.steps.length}<p>{app.messages.changes.strip.others(entry.stepCount - entry.steps.length)}</p>{/if}

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest'
+import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import type { SampledKey } from '../../../src-main/trib/key-sample.ts'
+import { readingOf } from '../../../src-main/trib/verify/activity.ts'
+import { firstReading, withReading, type NodeActivity } from '../../../src-main/trib/verify/activity-log.ts'
+import type { NodeSnapshot, Snapshot } from '../../../src-main/trib/verify/snapshot.ts'
+import { judge, type Evidence } from '../../../src-main/trib/verify/verdict.ts'
+
+const NOW_MS = 1_000_000
+const SLOT = keySlot('b')
+const KEY: SampledKey = { database: 0, key: '{b}1', type: 'hash' }
+const GONE: SampledKey = { ...KEY, type: 'none' }
+
+function snapshot(counts: Record<number, number>, node: Partial<NodeSnapshot> = {}): Snapshot {
+  return { nodes: [{ nodeId: 'a', name: 'a:1', keyCount: 0, strayCount: 0, hiddenCount: 0, libraries: [], ...node }], counts: Object.entries(counts).map(([slot, count]) => [Number(slot), count]), sharedSlots: [], sample: [] }
+}
+
+/** A primary whose INFO was this at the snapshot, and is that now. */
+function counted(now: string, { earlier = '', isAfterCrash = false, ...more }: { earlier?: string; isAfterCrash?: boolean } & Partial<NodeActivity> = {}): NodeActivity[] {
+  const read = (fields: string, atMs: number) => readingOf(`run_id:1\nrole:master\n${fields.replaceAll(' ', '\n')}`, atMs)
+  return [withReading({ ...firstReading('a:1', read(earlier, NOW_MS - 1000)), ...more }, read(now, NOW_MS), isAfterCrash)]
+}
+
+const BEFORE = snapshot({ [SLOT]: 100, 7: 100 })
+const outcomeOf = (evidence: Partial<Evidence>): string => judge({ before: BEFORE, after: BEFORE, found: [], activity: counted(''), nowMs: NOW_MS, ...evidence }).outcome
+
+describe('slots that have shrunk by three keys each', () => {
+  const after = snapshot({ [SLOT]: 97, 7: 97, 8: 500 })
+
+  it.each([
+    ['nothing was counted, whatever other slots have gained', counted(''), 'failed'],
+    ['six keys expired', counted('expired_keys:6'), 'verified'],
+    ['five keys expired', counted('expired_keys:5'), 'failed'],
+    ['six keys had expired before', counted('expired_keys:6', { earlier: 'expired_keys:6' }), 'failed'],
+    ['clients popped four times and deleted twice', counted('cmdstat_lpop:calls=4 cmdstat_unlink:calls=2'), 'verified'],
+    ['clients only wrote', counted('cmdstat_set:calls=900 cmdstat_hset:calls=900'), 'failed'],
+    ['two DEL may have named three keys each', counted('cmdstat_del:calls=2'), 'unsure'],
+    ['one DEL, which reaches one slot', counted('cmdstat_del:calls=1'), 'failed'],
+    ['each DEL was trib’s own', counted('cmdstat_del:calls=6', { ownDeletes: 6 }), 'failed'],
+    ['nobody knows whose each DEL was', counted('cmdstat_del:calls=6', { isAfterCrash: true }), 'unsure'],
+    ['clients set expiries, which may have passed', counted('cmdstat_pexpireat:calls=6'), 'unsure'],
+    ['an atomic migration set them', counted('cmdstat_pexpireat:calls=6 cmdstat_cluster|syncslots:calls=3', { isTarget: true }), 'failed'],
+    ['clients deleted plenty, but the node dropped what it was sent', counted('cmdstat_del:calls=900 unexpected_error_replies:1'), 'failed'],
+    ['the node was flushed', counted('cmdstat_flushall:calls=1'), 'failed'],
+    ['the node restarted, and clients never deleted', counted('run_id:2'), 'failed'],
+    ['the node restarted, and clients used to delete', counted('run_id:2', { earlier: 'cmdstat_del:calls=6000' }), 'unsure'],
+    ['this user may not read INFO', [], 'unsure'],
+  ])('when %s', (_, activity, outcome) => expect(outcomeOf({ after, activity })).toBe(outcome))
+
+  it('are named', () => {
+    expect(judge({ before: BEFORE, after, found: [], activity: counted(''), nowMs: NOW_MS })).toMatchObject({ fewerCount: 6, slots: [7, SLOT] })
+  })
+})
+
+it('half of the keys are too many to go without counters', () => {
+  expect(outcomeOf({ after: snapshot({ 7: 100 }), activity: [] })).toBe('failed')
+})
+
+it('keys that a server drops unseen may have been due only if it has fewer with an expiry', () => {
+  const [after, earlier] = [snapshot({ [SLOT]: 98, 7: 100 }), 'db0:keys=200,expires=50']
+  expect([48, 50].map((count) => outcomeOf({ after, activity: counted(`db0:keys=198,expires=${count}`, { earlier }) }))).toEqual(['unsure', 'failed'])
+})
+
+describe('a key of the sample', () => {
+  const sampled = (key: SampledKey, found: SampledKey | undefined, activity = counted('')): string => outcomeOf({ before: { ...BEFORE, sample: [key] }, found: [found], activity })
+
+  it('is missed although a new key makes up the count', () => expect(sampled(KEY, GONE)).toBe('failed'))
+  it('has not expired just because others have', () => expect(sampled(KEY, GONE, counted('expired_keys:9'))).toBe('failed'))
+  it('may go when its time has come', () => expect(sampled({ ...KEY, endsAtMs: NOW_MS - 1 }, GONE)).toBe('verified'))
+
+  it.each([
+    [{ type: 'string' }, 'failed'], [{ endsAtMs: undefined }, 'failed'], [{ endsAtMs: 9 * NOW_MS }, 'failed'], [{ endsAtMs: 2 * NOW_MS + 500 }, 'verified'],
+  ])('keeps its type and expiry unless clients write: %o', (change, outcome) => {
+    const key = { ...KEY, endsAtMs: 2 * NOW_MS }
+    expect([sampled(key, { ...key, ...change }), sampled(key, { ...key, ...change }, counted('cmdstat_set:calls=1'))]).toEqual([outcome, 'verified'])
+  })
+
+  it('is not excused outright if all of its type are gone', () => {
+    const sample = [1, 2, 3, 4, 5].map((i) => ({ ...KEY, key: `{b}${i}` }))
+    expect(outcomeOf({ before: { ...BEFORE, sample }, found: sample.map(() => GONE), activity: counted('cmdstat_del:calls=900') })).toBe('unsure')
+  })
+})
+
+it('no key may be left out of the clients’ reach, and after fix none may stay there', () => {
+  const strays = snapshot({ [SLOT]: 100, 7: 100 }, { strayCount: 2 })
+  expect([outcomeOf({ after: strays }), outcomeOf({ before: strays, after: strays }), outcomeOf({ before: strays, after: strays, strays: 'none' })]).toEqual(['failed', 'verified', 'failed'])
+})
+
+it('a function library stays unless somebody deletes it', () => {
+  const before = snapshot({}, { libraries: ['one'] })
+  expect([counted(''), counted('cmdstat_function|delete:calls=1')].map((activity) => outcomeOf({ before, activity }))).toEqual(['failed', 'verified'])
+})
