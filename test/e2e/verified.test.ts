@@ -4,7 +4,7 @@ import { TribCluster, countWrongKeys, writeKeys } from '../interop/trib-cluster.
 import { CHROMIUM } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
 import { isKindMissing } from '../support/server-kinds.ts'
-import { carryOut, fillIn, planText } from './changing.ts'
+import { carryOut, fromPalette, planText } from './changing.ts'
 import { picturesOf } from './pictures-of.ts'
 import { connectTo, Workbench } from './workbench.ts'
 import { Writer } from './writer.ts'
@@ -33,10 +33,11 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing('redis-8.8', WHAT))('
     await cluster?.stop()
   })
 
+  const addShard = (): Promise<void> => fromPalette(page, 'Add nodes to the cluster', `${cluster.address(3)} ${cluster.address(4)}`)
+
   it('gets no shard that has no room for its keys', async () => {
     for (const spare of cluster.nodes.slice(3)) await spare.call('config', 'set', 'maxmemory', Number(/used_memory:(\d+)/.exec(await spare.text('info', 'memory'))![1]) + 300_000, 'maxmemory-policy', 'allkeys-lru')
-    await page.getByTestId('add-shard').click()
-    await fillIn(page, 'change-nodes', `${cluster.address(3)} ${cluster.address(4)}`)
+    await addShard()
     await expect.poll(() => page.getByTestId('change-refused').innerText(), { timeout: 30_000 }).toContain('left under maxmemory')
     await page.getByTestId('change-pace').click()
     await picturesOf(page, 'verified-refused')
@@ -47,8 +48,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing('redis-8.8', WHAT))('
   })
 
   it('grows by a shard, and the page says what was verified', async () => {
-    await page.getByTestId('add-shard').click()
-    await fillIn(page, 'change-nodes', `${cluster.address(3)} ${cluster.address(4)}`)
+    await addShard()
     await planText(page)
     await carryOut(page)
     const shown = await page.getByTestId('change-verified').innerText()
