@@ -4,6 +4,7 @@ import type { TribRefusal, WantedChange } from '../trib/api.ts'
 /** The choice that a refused plan is about, so that the page can say it there. */
 export function fieldOfRefusal({ kind }: WantedChange, { code, message }: TribRefusal): RefusedField | undefined {
   if (message.includes('cannot be moved as a whole')) return 'migration'
+  if (code === 'TARGET_REFUSES' && message.includes('--allow-eviction')) return 'eviction'
   if (code === 'NOT_REPAIRED') return 'givesUpLost'
   switch (kind) {
     case 'reshard':

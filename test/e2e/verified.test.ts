@@ -38,8 +38,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing('redis-8.8', WHAT))('
   it('gets no shard that has no room for its keys', async () => {
     for (const spare of cluster.nodes.slice(3)) await spare.call('config', 'set', 'maxmemory', Number(/used_memory:(\d+)/.exec(await spare.text('info', 'memory'))![1]) + 300_000, 'maxmemory-policy', 'allkeys-lru')
     await addShard()
-    await expect.poll(() => page.getByTestId('change-refused').innerText(), { timeout: 30_000 }).toContain('left under maxmemory')
-    await page.getByTestId('change-pace').click()
+    await expect.poll(() => page.getByTestId('change-choices').innerText(), { timeout: 30_000 }).toContain('left under maxmemory')
     await picturesOf(page, 'verified-refused')
     await page.getByTestId('change-eviction').check()
     await expect.poll(() => planText(page), { timeout: 30_000 }).toContain('It will evict keys')

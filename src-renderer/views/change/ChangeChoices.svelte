@@ -49,7 +49,16 @@
     <PaceFields settings={draft.settings} hasBigKeys={(preview?.bigKeys.length ?? 0) > 0} problem={problemOf('migration')} onchoose={(settings) => changes.revise(draft.wanted, settings)} />
   {:else if preview?.keyCount !== undefined}
     {@const { pace, noLimit } = app.messages.changes.fields}
-    <NumberField label={pace} value={draft.settings.keysPerSecond} least={1} most={100_000_000} placeholder={noLimit} testId="change-throttle" onchoose={(keysPerSecond) => changes.revise(draft.wanted, { keysPerSecond })} />
+    <NumberField label={pace} value={draft.settings.keysPerSecond} least={1} most={100_000_000} placeholder={noLimit} testId="change-throttle" onchoose={(keysPerSecond) => changes.revise(draft.wanted, { ...draft.settings, keysPerSecond })} />
+  {/if}
+  {#if refusal?.about === 'eviction' || draft.settings.allowsEviction !== undefined}
+    <div class="field">
+      <label class="check">
+        <input type="checkbox" data-testid="change-eviction" checked={draft.settings.allowsEviction === true} onchange={(event) => changes.revise(draft.wanted, { ...draft.settings, allowsEviction: event.currentTarget.checked })} />
+        <span>{app.messages.changes.fields.eviction}</span>
+      </label>
+      {#if refusal?.about === 'eviction'}<span class="problem" role="alert">{problemOf('eviction')}</span>{/if}
+    </div>
   {/if}
 </div>
 

@@ -41,7 +41,6 @@
       <label class="check"><input type="checkbox" data-testid="change-big-keys" checked={settings.moveBigKeys === true} onchange={(event) => onchoose({ ...settings, moveBigKeys: event.currentTarget.checked })} /><span>{text.bigKeys}</span></label>
       {#if isStopped}<span class="problem" role="alert">{app.messages.changes.bigKeysRefused}</span>{/if}
     {/if}
-    <label class="check"><input type="checkbox" data-testid="change-eviction" checked={settings.allowsEviction === true} onchange={(event) => onchoose({ ...settings, allowsEviction: event.currentTarget.checked })} /><span>{text.eviction}</span></label>
   </div>
 </details>
 

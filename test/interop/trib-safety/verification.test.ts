@@ -12,6 +12,7 @@ import { ROUNDS } from './rounds.ts'
 /* trib runs in this process, without its preflight, so that real servers really lose keys. */
 vi.mock('../../../src-main/trib/preflight/moves.ts', () => ({ preflightMoves: async () => ({ keyByKey: new Map(), warnings: [] }) }))
 vi.mock('../../../src-main/trib/preflight/replica-sync.ts', () => ({ refuseUnsyncedReplica: async () => undefined }))
+vi.mock('../../../src-main/trib/preflight/hidden-keys.ts', () => ({ countHiddenKeys: async () => 0 }))
 
 const WHAT = 'the verification of trib'
 const KINDS = ['redis-8.8', 'redis-7.4', 'valkey-9.0', 'redis-8.6', 'redis-6.2'] as const
@@ -68,6 +69,16 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, WHAT)))('the verificati
     const { code, output } = await trib(cluster, ['failover', cluster.address(3), '--yes'])
     expect([code, output]).toEqual([1, expect.stringContaining('Verification failed: 200 keys unaccounted for')])
     expect(output).not.toContain('[OK]')
+  })
+
+  it('notices keys that fix has left where the server hides them', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await source.call('set', '{b}own', 'value')
+    await source.call('cluster', 'setslot', 3300, 'migrating', cluster.ids[1]!)
+    await leaveStrays(target, cluster.ids[0]!, ['{b}1', '{b}2', '{b}3', '{b}4'])
+    const { code, output } = await trib(cluster, ['fix', cluster.address(0), '--yes'])
+    expect([code, output]).toEqual([1, expect.stringContaining(`Verification failed: 4 keys left at ${cluster.address(1)}`)])
+    expect(output).not.toContain('[OK] Verified')
   })
 
   it('notices stray keys that an atomic import has deleted', async () => {
