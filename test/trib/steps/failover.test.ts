@@ -54,6 +54,14 @@ describe('a replica that takes over', () => {
     expect([replica.heard, primary.primaryId]).toEqual([[words], replica.nodeId])
   })
 
+  it('by force, from a primary that is gone, is named if it has never synced', async () => {
+    const { cluster, primary, replica, step } = withReplica('force')
+    primary.isDown = true
+    replica.info = 'role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:-1'
+    await performStep(step, cluster.context())
+    expect([replica.heard, cluster.texts]).toEqual([['FAILOVER FORCE'], [expect.stringContaining('warning: Replica 127.0.0.1:7002 has never synced')]])
+  })
+
   it('is asked again when it has given its first attempt up', async () => {
     const { cluster, primary, replica, step } = withReplica()
     replica.next(/^CLUSTER FAILOVER/, 'OK')

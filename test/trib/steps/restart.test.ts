@@ -53,6 +53,12 @@ describe('a node that is to restart', () => {
     expect(await awaited({ onEvent: () => (replica.isDown = true) })).toBe('127.0.0.1:7003 has not been restarted yet.')
   })
 
+  it('must not be a primary with stray keys, which it might delete at its start', async () => {
+    replica.primaryId = undefined
+    replica.keysIn().set('stray', 'value')
+    await expect(restart({ signal: AbortSignal.abort() })).rejects.toMatchObject({ code: 'NEEDS_FIX', message: expect.stringContaining('7003 has 1 key(s) of slots that it does not serve') })
+  })
+
   it('must not serve slots', async () => {
     replica.primaryId = undefined
     replica.slots.add(7)
