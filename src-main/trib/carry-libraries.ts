@@ -61,7 +61,7 @@ export async function announceLibraries(wanted: Libraries, view: ClusterView, ch
 
 /**
  * Loads what the primaries lack. It may be repeated.
- * @returns the names of the libraries that are left out, of which it has warned
+ * @returns the names of the libraries that all primaries have now; it has warned of the others
  * @throws ConnectFailure
  */
 export async function carryLibraries(wanted: Libraries, primaries: readonly TribNode[], choices: CarryChoices): Promise<Bytes[]> {
@@ -79,7 +79,7 @@ export async function carryLibraries(wanted: Libraries, primaries: readonly Trib
     }
   }
   warnOfObstacles(obstacles, choices.onEvent)
-  return [...obstacles.keys()]
+  return [...wanted.keys()].filter((name) => !obstacles.has(name))
 }
 
 async function planLibraries(wanted: Libraries, primaries: readonly TribNode[], { replace, isOwn }: CarryChoices): Promise<LibraryPlan> {

@@ -54,6 +54,19 @@ export interface Following {
   readonly behindMs: number
 }
 
+/** What a restore or an import was to bring, by a separate reading of its files or its source. */
+export interface Arrived {
+  /** False if keys are missing of which the servers can't show that they expired or that clients deleted them. */
+  readonly isComplete: boolean
+  readonly keyCount: number
+  /** Keys that were looked up by name. The others were counted by slot. */
+  readonly sampleCount: number
+  readonly types: readonly string[]
+  readonly libraryCount: number
+  /** How many of the keys are not there, whatever the cause. */
+  readonly absentCount: number
+}
+
 /** What the verification of an operation has compared, before and after. */
 export interface Verified {
   /** False if keys are gone of which the servers can't show that they expired or that clients deleted them. */
@@ -74,6 +87,8 @@ export interface Verified {
   readonly meanwhile?: { readonly expired: number; readonly evicted: number; readonly deletingCommands: number } | undefined
   /** Keys that an earlier verification of this operation found missing. */
   readonly writtenOffCount: number
+  /** For a restore or an import. */
+  readonly arrived?: Arrived | undefined
 }
 
 /** What happens while a subcommand runs, in order. `linesOf` in transcript/ turns it into redis-trib's lines. */

@@ -54,11 +54,7 @@ export function notIn(some: Libraries, others: Libraries): Bytes[] {
 
 /** The same, for whoever can do without: none at a server that has no functions, and undefined if this user may not list them. @throws ConnectFailure */
 export async function librariesIfListed(node: TribNode): Promise<Libraries | undefined> {
-  try {
-    const libraries = await librariesOf(node)
-    return 'unsupported' in libraries ? new Map() : libraries
-  } catch (error) {
-    if (error instanceof TribRefusal) return undefined
-    throw error
-  }
+  const listed = await listLibraries(node)
+  if (!('refusal' in listed)) return listed
+  return listed.isUnsupported ? new Map() : undefined
 }

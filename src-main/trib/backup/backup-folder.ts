@@ -43,7 +43,12 @@ export class BackupFolder {
   }
 
   get hasKeys(): boolean {
-    return this.names.some((name) => name !== LIBRARY_FILE)
+    return this.unfinishedKeyFiles.length > 0
+  }
+
+  /** Their names until `finish`. */
+  get unfinishedKeyFiles(): string[] {
+    return this.names.filter((name) => name !== LIBRARY_FILE).map((name) => name + UNFINISHED)
   }
 
   /**

@@ -50,14 +50,17 @@ export class KeyRestorer {
         meter?.keysMoved(keys.length)
       }
     }
-    this.report()
+    this.tellOthers()
   }
 
-  private report(): void {
-    const { keyCount, keptCount, endedCount, savedCount, choices: { onEvent, asideFolder } } = this
+  get summary(): string {
+    return `${counted(this.keyCount, 'key')} restored, ${this.keptCount} already there and left alone.`
+  }
+
+  private tellOthers(): void {
+    const { endedCount, savedCount, choices: { onEvent, asideFolder } } = this
     if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount) })
     if (savedCount > 0) onEvent({ kind: 'note', text: `${counted(savedCount, 'key')} overwritten. To bring the former values back: ${shellLine(['restore', '--replace', this.owners.nodes[0]!.name, asideFolder!])}` })
-    onEvent({ kind: 'ok', text: `${counted(keyCount, 'key')} restored, ${keptCount} already there and left alone.` })
   }
 
   private async take(keys: readonly StoredKey[], database: number): Promise<void> {

@@ -1,4 +1,5 @@
 import type { TribListener } from '../event.ts'
+import { IncomingKeys } from '../preflight/incoming.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -21,10 +22,15 @@ export class RestoreSurvey {
   presentCount = 0
   /** Keys that have expired since the backup. */
   endedCount = 0
+  readonly incoming: IncomingKeys
+
+  private constructor(incoming: IncomingKeys) {
+    this.incoming = incoming
+  }
 
   /** @throws TribRefusal if a file is damaged or a node lacks a database; ConnectFailure */
   static async of(files: readonly KeyFile[], owners: KeyOwners, choices: SurveyChoices): Promise<RestoreSurvey> {
-    const survey = new RestoreSurvey()
+    const survey = new RestoreSurvey(await IncomingKeys.for(owners))
     const databases = new Set<number>()
     for (const file of files) {
       if (file.database === 'snapshot') choices.onEvent({ kind: 'step', text: `Checking ${file.name}` })
@@ -41,6 +47,7 @@ export class RestoreSurvey {
 
   private async look(owner: TribNode, database: number, keys: readonly StoredKey[]): Promise<void> {
     const present = await whatIsThere(await owner.inDatabase(database), keys.map(({ key }) => key))
+    this.incoming.addStored(owner, keys, new Set(present))
     this.keyCount += keys.length
     this.presentCount += present.length
   }

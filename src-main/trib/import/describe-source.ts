@@ -1,9 +1,12 @@
+import { KeyOwners } from '../backup/key-owners.ts'
 import { announceLibraries } from '../carry-libraries.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { databaseSizes } from '../databases.ts'
 import type { TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
+import type { MoveSettings } from '../mover/move-settings.ts'
 import type { SourcePlace } from '../plan/step.ts'
+import { IncomingKeys } from '../preflight/incoming.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
@@ -20,15 +23,23 @@ export async function warnOfSource(node: TribNode, onEvent: TribListener): Promi
 interface SourceLook {
   readonly sourceAccess?: TribAccess | undefined
   readonly replace?: boolean | undefined
+  readonly settings?: MoveSettings | undefined
   readonly isDryRun?: boolean | undefined
   readonly onEvent: TribListener
 }
 
-/** Refuses a node of a cluster as the source, and says what becomes of its function libraries. A dry run also says what the source has. @throws TribRefusal, ConnectFailure */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, isDryRun, onEvent }: SourceLook): Promise<void> {
+/**
+ * Refuses a node of a cluster as the source, and a cluster that cannot take its keys. Says what becomes of its function libraries, and in a
+ * dry run what else it has.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isDryRun, onEvent }: SourceLook): Promise<void> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
+    const incoming = await IncomingKeys.for(new KeyOwners(view.loaded))
+    await incoming.addServer(node)
+    await incoming.refuseUnfit(node.name, { settings, onEvent })
     await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
     if (isDryRun !== true) return
     onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })

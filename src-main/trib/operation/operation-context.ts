@@ -6,6 +6,7 @@ import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
 import type { TribAccess } from '../trib-node.ts'
+import type { Expectation } from '../verify/arrivals.ts'
 import type { CopiedSlots, CopiesMark } from './journal-record.ts'
 import type { NodePool } from './node-pool.ts'
 
@@ -21,6 +22,10 @@ export interface MoveVerification {
 }
 
 export interface OperationVerification extends MoveVerification {
+  /** Call it before a restore or an import sends keys. @throws TribRefusal, ConnectFailure */
+  expectArrivals(expectation: Expectation): Promise<void>
+  /** Call it when they have been sent. @returns false if they could not be fully verified @throws TribRefusal KEYS_MISSING */
+  checkArrivals(): Promise<boolean>
   /** Call it after the last step. @throws TribRefusal KEYS_MISSING */
   finish(): Promise<Verified>
 }

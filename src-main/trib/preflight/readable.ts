@@ -24,7 +24,7 @@ export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; reado
 
 const SAMPLE_KEYS = 1000
 /** DUMP of a larger key would hold up its node. */
-const MOST_PAYLOAD_BYTES = 4_000_000
+export const MOST_PAYLOAD_BYTES = 4_000_000
 const FOOTER_BYTES = 10
 const UNREADABLE = /payload version|Bad data format/
 /** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */

@@ -40,7 +40,7 @@ export async function sizeOfKeys(node: TribNode, counts: ReadonlyMap<number, num
   return Math.round(keyCount * (measuredBytes > 0 ? measuredBytes / sample.length : await bytesPerKey(node)))
 }
 
-async function bytesPerKey(node: TribNode): Promise<number> {
+export async function bytesPerKey(node: TribNode): Promise<number> {
   const info = parseInfoFields(replyBytes(await node.send(['INFO', 'memory'])) ?? '')
   return Number(info.get('used_memory_dataset') ?? 0) / Math.max(1, await node.databaseSize())
 }

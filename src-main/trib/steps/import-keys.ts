@@ -16,6 +16,7 @@ import { TribRefusal } from '../refusal.ts'
 import { dropCopies } from '../safe-deletion.ts'
 import { serverWords } from '../server-words.ts'
 import type { TribNode } from '../trib-node.ts'
+import { keysOfServer, type ComingKeys } from '../verify/coming-keys.ts'
 
 /**
  * Moves or copies all keys in one database of a standalone server to the owners of their slots, with MIGRATE, while the source keeps
@@ -33,9 +34,6 @@ export const importKeys: StepSpec<ImportKeysStep> = {
         context.touch(owners.slots)
       }
       moved = step.movedKeysPath === undefined ? undefined : MovedKeys.open(step.movedKeysPath)
-      // That the source hides its libraries was said when the import was planned.
-      const libraries = await librariesToCarry(source, () => undefined)
-      await carryLibraries(libraries, await presentPrimaries(context), { ...context, replace: step.replace || context.settings.replace })
       await new ImportRun(source, step, context, owners, moved).all()
     } finally {
       moved?.close()
@@ -78,6 +76,8 @@ class ImportRun {
   private readonly failures: Failure[] = []
   /** Keys that an earlier process has copied. */
   private readonly copiedBefore = new Set<Bytes>()
+  /** Keys that it has moved. */
+  private readonly movedBefore: Bytes[] = []
   /** Keys for which an earlier process did not learn whether they had arrived. */
   private readonly unsure = new Set<Bytes>()
 
@@ -91,6 +91,7 @@ class ImportRun {
 
   async all(): Promise<void> {
     await this.recall()
+    await this.prepare()
     const keyCount = await this.source.databaseSize()
     this.context.onEvent({ kind: 'note', text: `*** Importing ${keyCount} keys from DB ${this.step.db}` })
     this.context.meter.expect(0, keyCount)
@@ -99,6 +100,17 @@ class ImportRun {
       await this.importBatch(keys.filter((key) => !this.copiedBefore.has(key)))
     }
     this.refuseFailures(keyCount)
+    await this.context.verification?.checkArrivals()
+  }
+
+  /** Loads the function libraries, and lets the verification read the source. */
+  private async prepare(): Promise<void> {
+    const { source, context } = this
+    const replace = this.step.replace || context.settings.replace
+    // That the source hides its libraries was said when the import was planned.
+    const libraries = await carryLibraries(await librariesToCarry(source, () => undefined), await presentPrimaries(context), { ...context, replace })
+    const read = (): Promise<ComingKeys> => keysOfServer(source, context.signal, this.movedBefore)
+    await context.verification?.expectArrivals({ read, replace: replace && context.touched.length === 0, libraries, source })
   }
 
   private refuseStopped(): void {
@@ -115,6 +127,7 @@ class ImportRun {
     if (!isSettled) this.unsure.add(key)
     // A key that was moved and is at the source again is a new one.
     else if (this.step.copy) this.copiedBefore.add(key)
+    else this.movedBefore.push(key)
   }
 
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
@@ -141,6 +154,7 @@ class ImportRun {
       const key = keys[i]!
       const error = reply.type === 'error' && !(await this.arrivedBefore(key, targets[i]!, reply.message)) ? serverWords(reply.message) : undefined
       if (error !== undefined) (error.startsWith('IOERR') ? unheardOf : stayed).push(key)
+      if (replyBytes(reply) === 'NOKEY') stayed.push(key)
       if (error !== undefined) this.failures.push({ key, message: error })
       this.context.onEvent({ kind: 'note', text: `Migrating ${keyText(key)} to ${this.context.nodes.nameOf(targets[i]!)}: ${error ?? replyBytes(reply) ?? 'already there'}` })
     }

@@ -6,19 +6,22 @@ import { librariesToRestore } from '../backup/library-file.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
+import { keysOfFiles } from '../verify/coming-keys.ts'
 
 /** Writes the keys of a backup to the owners of their slots. If it is repeated, it begins again with the first key. */
 export const restoreKeys: StepSpec<RestoreKeysStep> = {
   async perform(step, context) {
-    const { onEvent, signal, meter } = context
+    const { onEvent, signal, meter, verification } = context
     const asideFolder = context.asideFolder && unusedFolder(context.asideFolder)
     // What is left out of the folder was named when the restore was planned.
     const files = filesToRestore(step, () => undefined)
-    const libraries = await librariesToRestore(step.folder, files, () => undefined)
-    await carryLibraries(libraries, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder })
+    const wanted = await librariesToRestore(step.folder, files, () => undefined)
+    const libraries = await carryLibraries(wanted, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder })
+    await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replace: step.replace, libraries })
     meter.expect(0, step.keyCount)
     const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, asideFolder })
     await restorer.restoreFiles(step.folder, files)
+    onEvent({ kind: (await verification?.checkArrivals()) === true ? 'ok' : 'note', text: restorer.summary })
   },
   async undo(_step, { onEvent }) {
     onEvent({ kind: 'warning', text: 'Clients may have changed the restored keys, so they stay.' })

@@ -3,15 +3,16 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotSignature } from '../agreement.ts'
 import { BackupFolder, keyFileName, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'
-import { firstOfEach, libraryLines, type NamedCode } from '../backup/library-file.ts'
+import { firstOfEach, libraryLines, readLibraryFile, type NamedCode } from '../backup/library-file.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
-import { loadCluster, type ClusterView } from '../cluster-view.ts'
+import { loadCluster, type ClusterView, type LoadedNode } from '../cluster-view.ts'
 import { databaseSizes, inEachDatabase, keyCountOf } from '../databases.ts'
-import type { TribListener } from '../event.ts'
+import type { TribEvent, TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
+import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
 import { reportCheck } from './check.ts'
 import { counted } from '../transcript/counted.ts'
 
@@ -50,12 +51,15 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
       return { keyCount: 0 }
     }
     folder = new BackupFolder(request.folder)
+    const check = await BackupCheck.begin(primariesOf(view))
     await keepLibraries(view, folder, onEvent)
     const keyCount = await keepKeys(view, folder, request)
     await refuseIncomplete(view)
+    const checked = await check.finish(folder.path, folder.unfinishedKeyFiles)
+    onEvent(checkedEvent(checked))
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
-    onEvent({ kind: 'ok', text: `Backup created into: ${request.folder}` })
+    onEvent({ kind: checked.doubtfulCount === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })
     return { keyCount }
   } catch (error) {
     throw namedIncomplete(asRefusal(error), folder)
@@ -64,8 +68,18 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   }
 }
 
+function checkedEvent({ keyCount, slotCount, doubtfulCount }: CheckedBackup): TribEvent {
+  const readBack = `${counted(keyCount, 'key')} in ${counted(slotCount, 'slot')} read back from the files`
+  if (doubtfulCount === 0) return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
+  return { kind: 'warning', text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.` }
+}
+
+function primariesOf(view: ClusterView): LoadedNode[] {
+  return view.loaded.filter(({ myself }) => myself.role !== 'replica')
+}
+
 async function keysOfPrimaries(view: ClusterView): Promise<number> {
-  const counts = await Promise.all(view.loaded.filter(({ myself }) => myself.role !== 'replica').map(({ node }) => keyCountOf(node)))
+  const counts = await Promise.all(primariesOf(view).map(({ node }) => keyCountOf(node)))
   return counts.reduce((sum, count) => sum + count, 0)
 }
 
@@ -80,16 +94,17 @@ async function* metered(batches: AsyncIterable<readonly StoredKey[]>, meter: Mov
 
 async function keepLibraries(view: ClusterView, folder: BackupFolder, onEvent: TribListener): Promise<void> {
   const found: NamedCode[] = []
-  for (const { node, myself } of view.loaded) if (myself.role !== 'replica') found.push(...(await librariesToCarry(node, onEvent)))
+  for (const { node } of primariesOf(view)) found.push(...(await librariesToCarry(node, onEvent)))
   if (found.length === 0) return
   folder.writeLibraries(libraryLines(found))
+  if (libraryLines(readLibraryFile(folder.path, LIBRARY_FILE + UNFINISHED)) !== libraryLines(found)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${LIBRARY_FILE} does not read back as it was written.`])
   onEvent({ kind: 'note', text: `Function libraries written to '${LIBRARY_FILE}': ${[...firstOfEach(found, onEvent).keys()].join(', ')}` })
 }
 
 async function keepKeys(view: ClusterView, folder: BackupFolder, { onEvent, signal, throttle }: BackupRequest): Promise<number> {
   const meter = throttle && new MoveMeter(onEvent, throttle)
   meter?.expect(0, await keysOfPrimaries(view))
-  const primaries = view.loaded.filter(({ myself }) => myself.role !== 'replica')
+  const primaries = primariesOf(view)
   const byDatabase = new Map([[0, new ClusterKeys(primaries, 0)]])
   let keyCount = 0
   for (const primary of primaries) {

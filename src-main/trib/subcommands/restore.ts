@@ -34,6 +34,7 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
     const { findings } = reportCheck(view, request)
     if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
     const survey = await RestoreSurvey.of(files, new KeyOwners(view.loaded), request)
+    await survey.incoming.refuseUnfit(request.folder, request)
     announce(survey, request)
     const replacedLibraries = await announceLibraries(await librariesToRestore(request.folder, files, onEvent), view, { replace, onEvent })
     // The operation may be resumed from another working folder.

@@ -1,4 +1,4 @@
-import type { Verified } from '../event.ts'
+import type { Arrived, Verified } from '../event.ts'
 import { counted } from './counted.ts'
 
 /** What was compared, and what came of it. */
@@ -11,9 +11,17 @@ export function verifiedLines(verified: Verified): string[] {
   ]
   return [
     `${isComplete ? '[OK] Verified' : '[WARNING] Not fully verified'}: ${parts.join('; ')}.`,
+    ...(verified.arrived === undefined ? [] : [arrivedLine(verified.arrived)]),
     ...goneLines(verified),
     ...(writtenOffCount === 0 ? [] : [`     This leaves out ${counted(writtenOffCount, 'key')} that an earlier verification found missing.`]),
   ]
+}
+
+function arrivedLine({ isComplete, keyCount, sampleCount, types, libraryCount, absentCount }: Arrived): string {
+  const sample = sampleCount === 0 ? '' : `, type and expiry of ${sampleCount} (${types.join(', ')})`
+  const libraries = libraryCount === 0 ? '' : `, ${libraryCount} function ${libraryCount === 1 ? 'library' : 'libraries'} at each primary`
+  const cause = isComplete ? 'as clients or expiry have removed as many' : "and the servers' counters do not show that clients or expiry removed them"
+  return `     Of the ${counted(keyCount, 'key')} that were to arrive: counts by slot${sample}${libraries}.${absentCount === 0 ? '' : ` Not there: ${absentCount}, ${cause}.`}`
 }
 
 function goneLines({ fewerCount, meanwhile }: Verified): string[] {

@@ -18,6 +18,8 @@ export interface Activity {
   readonly slotSyncs: number
   /** Calls of commands that may give a key another type or expiry. */
   readonly overwrites: number
+  /** Those of them that are RESTORE. */
+  readonly restores: number
   readonly flushes: number
   readonly libraryRemovals: number
   /** Keys that came by MIGRATE and were there already. */
@@ -26,7 +28,7 @@ export interface Activity {
   readonly streamErrors: number
 }
 
-export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, absoluteExpiries: 0, slotSyncs: 0, overwrites: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
+export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, absoluteExpiries: 0, slotSyncs: 0, overwrites: 0, restores: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
 
 /** A server's counters since its start. */
 export interface Reading {
@@ -69,7 +71,8 @@ export function readingOf(infoText: string, atMs: number): Reading {
     absoluteExpiries: calls(['pexpireat', 'hpexpireat']),
     slotSyncs: calls(['cluster|syncslots']),
     overwrites: calls(OVERWRITES),
-    flushes: calls(['flushall', 'flushdb', 'sflush']),
+    restores: calls(['restore']),
+    flushes: calls(['flushall', 'flushdb', 'sflush', 'swapdb']),
     libraryRemovals: calls(['function|delete', 'function|flush']),
     duplicates: sum(['cmdstat_restore-asking'], /failed_calls=(\d+)/),
     streamErrors: numbers('unexpected_error_replies'),

@@ -1,6 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TribEvent, Verified } from '../event.ts'
+import type { Arrived, TribEvent, Verified } from '../event.ts'
 import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
 import { settle } from '../operation/settle.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
@@ -9,6 +9,7 @@ import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { TribRefusal } from '../refusal.ts'
 import { counted } from '../transcript/counted.ts'
 import { unusedFolder } from '../backup/keep-aside.ts'
+import { Arrivals, type Expectation } from './arrivals.ts'
 import { loadBaseline, removeBaseline, saveBaseline } from './baseline.ts'
 import { Comparison, type Compared } from './comparison.ts'
 import { chooseFirstBatch, saveFirstBatch } from './first-batch.ts'
@@ -59,6 +60,8 @@ class Verification implements OperationVerification {
   /** By source. */
   private readonly firstBatches = new Map<string, FirstBatch>()
   private readonly movedSlots = new Map<string, number[]>()
+  private arrivals: Arrivals | undefined
+  private arrived: Arrived | undefined
   private writtenOffCount = 0
   private failure: { readonly count: number; readonly refusal: TribRefusal } | undefined
   /** What a node had evicted when this process began. Clients may have caused that while the operation was interrupted. */
@@ -126,13 +129,27 @@ class Verification implements OperationVerification {
     if (hasRestarted === true || (since?.flushes ?? 0) > 0) this.refuseLoss(await this.comparison.compareSlots(this.movedSlots.get(targetId)!, targetId))
   }
 
+  async expectArrivals(expectation: Expectation): Promise<void> {
+    this.arrivals = await Arrivals.begin(expectation, this.scope, this.context)
+  }
+
+  async checkArrivals(): Promise<boolean> {
+    await this.comparison.readCounters()
+    for (const nodeId of this.scope.nodeIds) this.refuseEviction(nodeId, 'keys')
+    const compared = await this.arrivals!.compare(this.comparison.activity, this.scope, this.context)
+    if (!this.request.acceptsMissingKeys) this.refuseLoss(compared)
+    this.arrived = compared.arrived
+    return compared.arrived.isComplete
+  }
+
   async finish(): Promise<Verified> {
     await settle(this.context)
     const compared = await this.comparison.compareAll()
     for (const targetId of this.movedSlots.keys()) this.refuseEviction(targetId)
     this.refuseLoss(compared)
     for (const sourceId of this.firstBatches.keys()) this.dropFirstBatch(sourceId)
-    return verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
+    const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
+    return this.arrived === undefined ? verified : { ...verified, isComplete: verified.isComplete && this.arrived.isComplete, arrived: this.arrived }
   }
 
   /** Call it when the process stops working on the operation. The snapshot is kept for as long as that can be resumed or rolled back. */
@@ -162,11 +179,11 @@ class Verification implements OperationVerification {
   }
 
   /** A target that evicts makes room for the keys that it gets by dropping others. */
-  private refuseEviction(targetId: string): void {
+  private refuseEviction(targetId: string, received: 'slots' | 'keys' = 'slots'): void {
     const now = this.comparison.activity[targetId]
     const count = (now?.since.evicted ?? 0) - (this.evictedEarlier[targetId]?.since.evicted ?? 0)
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
-    throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received slots.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
+    throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
   }
 
   private dropFirstBatch(sourceId: string): void {

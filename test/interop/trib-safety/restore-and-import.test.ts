@@ -166,6 +166,65 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
     })
   })
 
+  describe('refuses before anything changes', () => {
+    const total = async (nodes: readonly TestNode[]): Promise<number> => (await Promise.all(nodes.map((node) => node.call('dbsize')))).reduce<number>((sum, size) => sum + Number(size), 0)
+
+    it.each(['redis-7.4', 'slotscope'] as const)('to give its keys to %s, also in a dry run', async (kind) => {
+      const older = await TribCluster.start(kind, { primaries: 1 })
+      onTestFinished(() => older.stop())
+      for (const node of [owner, source]) await node.call('set', 'b', 'value')
+      await source.call('function', 'load', library('mine', 1))
+      const ways = [['restore', older.address(0), await backUp()], ['restore', older.address(0), await snapshotOf(source)], ['import', older.address(0), '--from', `127.0.0.1:${source.port}`]]
+      for (const args of [...ways, ...ways.map((way) => [...way, '--dry-run'])]) {
+        const refused = await older.trib(...args)
+        expect([refused.code, refused.stderr], args.join(' ')).toEqual([1, expect.stringContaining('cannot load keys of type string')])
+      }
+      expect([await total(older.nodes), await older.nodes[0]!.call('function', 'list'), await total([source])]).toEqual([0, [], 1])
+    })
+
+    it.each(['noeviction', 'allkeys-lru'])('keys that it has no room for: %s', async (policy) => {
+      // They shrink to a hundredth in a payload.
+      await source.call('eval', "for i = 1, 300 do redis.call('set', '{b}' .. i, string.rep('x', 30000)) end", 0)
+      const usedBytes = Number(/used_memory:(\d+)/.exec(await owner.text('info', 'memory'))![1])
+      await owner.call('config', 'set', 'maxmemory', usedBytes + 3_000_000, 'maxmemory-policy', policy)
+      const restore = ['restore', cluster.address(0), await snapshotOf(source)]
+      for (const args of [restore, [...restore, '--dry-run'], ['import', ...from()], ['import', ...from(), '--live', '--yes']]) {
+        const refused = await cluster.trib(...args)
+        expect([refused.code, refused.stderr], args.join(' ')).toEqual([1, expect.stringContaining('left under maxmemory')])
+      }
+      expect([await total(cluster.nodes), await total([source])]).toEqual([0, 300])
+      if (policy !== 'noeviction') expect(await succeed(...restore, '--allow-eviction')).toContain('It will evict keys')
+    })
+  })
+
+  describe('that loses keys while they arrive', () => {
+    const KEY_COUNT = 1500
+    const fill = (): Promise<unknown> => source.call('eval', `for i = 1, ${KEY_COUNT} do redis.call('set', '{b}' .. i, i) end`, 0)
+
+    /** Runs trib slowly, and does something to the cluster once the first keys are there. */
+    async function meanwhile(args: readonly string[], act: () => Promise<unknown>): Promise<{ code: number | null; output: string }> {
+      const running = new ImportProcess([...args, '--throttle', '1000'], cluster.journalFolder)
+      await until('keys arrive', async () => Number(await owner.call('dbsize')) > 0, 30_000)
+      await act()
+      return { code: await running.end(), output: running.output }
+    }
+
+    it.each(['restore', 'import', 'import --copy', 'import --live --yes'])('fails the verification of %s, which names the slot', async (way) => {
+      await fill()
+      const args = way === 'restore' ? ['restore', cluster.address(0), await snapshotOf(source)] : [...way.split(' '), ...from()]
+      const { code, output } = await meanwhile(args, () => owner.call('flushall'))
+      expect([code, output]).toEqual([1, expect.stringMatching(/Verification failed: \d+ keys? unaccounted for, in slot 3300\./)])
+      expect(output).not.toMatch(/\[OK\] (Verified|\d+ keys)/)
+    })
+
+    it('passes it if a client has deleted them, and says what was verified', async () => {
+      await fill()
+      const { code, output } = await meanwhile(['restore', cluster.address(0), await snapshotOf(source)], async () => owner.call('del', await owner.text('randomkey')))
+      expect([code, await owner.call('dbsize')], output).toEqual([0, KEY_COUNT - 1])
+      expect(output).toContain(`Of the ${KEY_COUNT} keys that were to arrive`)
+    })
+  })
+
   describe('that follows a stream', () => {
     const infoOf = (node: TestNode): Promise<unknown> => node.call('xinfo', 'stream', 'b', 'full')
     const fieldOf = async (node: TestNode, name: string): Promise<unknown> => {

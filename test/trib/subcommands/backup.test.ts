@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { readLibraryFile } from '../../../src-main/trib/backup/library-file.ts'
 import { readStoredLine } from '../../../src-main/trib/backup/stored-key.ts'
 import { Seeded } from '../../fuzz/seeded.ts'
 import { drawPeopleKeys } from '../../support/people-data/people-keys.ts'
@@ -33,7 +34,7 @@ describe('trib backup', () => {
     for (const key of keys) [first, second, third].find(({ slots }) => slots.has(keySlot(key)))!.keysIn().set(key, `value of ${key}`)
     const { exitCode, lines } = await backup()
     const said = [first, second, third].flatMap((node) => [`>>> Node ${node.name} -> Saving keys...`, `${node.allKeys.length} keys written to '${fileOf(node)}'`])
-    expect([exitCode, lines.slice(-8)]).toEqual([0, [...said, 'Saving cluster configuration to: nodes.json', `[OK] Backup created into: ${folder}`]])
+    expect([exitCode, lines.slice(-9)]).toEqual([0, [...said, "Verified: 301 keys in 11 slots read back from the files, and compared with the servers' counts.", 'Saving cluster configuration to: nodes.json', `[OK] Backup created into: ${folder}`]])
     for (const node of [first, second, third]) expect(valuesIn(fileOf(node))).toEqual(node.keysIn())
     const nodes = JSON.parse(readFileSync(join(folder, 'nodes.json'), 'utf8')) as unknown[]
     expect(nodes.length).toBe(4)
@@ -55,6 +56,25 @@ describe('trib backup', () => {
     const named = Array.from({ length: Math.min(count, 10) }, (_, i) => `    ${keyOf(5, i + 1)} at 127.0.0.1:7001`)
     expect([exitCode, problems]).toEqual([1, [`[ERR] ${count} key(s) are at nodes that do not serve their slot, where nobody can read them:`, ...named, ...(count > 10 ? ['    and 1 more'] : []), '    Bring them to their owners first: slotscope trib fix', INCOMPLETE()]])
     expect(readdirSync(folder).filter((name) => !name.endsWith('.part'))).toEqual([])
+  })
+
+  it('is none if its files have fewer keys than the servers count', async () => {
+    for (const number of [1, 2]) first.keysIn().set(keyOf(0, number), 'value')
+    first.next(/^DUMP/, () => [])
+    const { exitCode, lines, problems } = await backup()
+    expect([exitCode, problems[0], problems.at(-1)]).toEqual([1, '[ERR] Verification failed: 1 key unaccounted for, in slot 0.', INCOMPLETE()])
+    expect(lines.join()).not.toContain('Backup created')
+  })
+
+  it('has the function libraries of all primaries, and names those that differ or are hidden', async () => {
+    first.libraries!.set('a', 'one')
+    second.libraries!.set('a', 'other').set('b', 'two')
+    third.next(/^FUNCTION LIST/, new Error('NOPERM no'))
+    expect((await backup()).lines).toEqual(expect.arrayContaining([
+      `[WARNING] If ${third.name} has function libraries, they are left out. It replied to FUNCTION LIST: NOPERM no`,
+      '[WARNING] The backup has different code for function library a, from different primaries. The first is restored.',
+    ]))
+    expect(readLibraryFile(folder, 'functions.jsonl')).toEqual([['a', 'one'], ['a', 'other'], ['b', 'two']])
   })
 
   it('is none if a primary with slots does not answer', async () => {

@@ -1,10 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { libraryLines } from '../../../src-main/trib/backup/library-file.ts'
 import { storedLine, type StoredKey } from '../../../src-main/trib/backup/stored-key.ts'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { temporaryFolder, trib, type TribRun } from '../command-line/paper-trib.ts'
-import { PaperCluster } from '../operation/paper-cluster.ts'
+import { PaperCluster, type PaperNode } from '../operation/paper-cluster.ts'
 
 const NOW = 1_000_000
 const [A, B, C] = [0, 1, 16383].map((slot) => `{${tagOfSlot(slot)}}`) as [string, string, string]
@@ -17,26 +19,52 @@ beforeEach(() => {
   cluster = new PaperCluster('ab')
   cluster.node('a').slots = '0-8191'
   cluster.node('b').slots = '8192-16383'
+  for (const node of cluster.nodes.values()) keepRestored(node)
   folder = temporaryFolder()
 })
 afterEach(() => void vi.useRealTimers())
 
+/** Lets a node keep the keys that it is given, with their times to live. It has no room for the value `huge`, and loses the value `lost`. */
+function keepRestored({ replies, keys }: PaperNode): void {
+  const ttls = new Map<string, number>()
+  replies['RESTORE'] = ([, key = '', ttl, dump, option]) => {
+    if (option === 'ABSTTL' || dump === 'lost') return 'OK'
+    if (dump === 'huge') return new Error('OOM no')
+    if (ttls.has(key) && option !== 'REPLACE') return new Error('BUSYKEY Target key name already exists.')
+    if (!ttls.has(key)) keys.set(keySlot(key), (keys.get(keySlot(key)) ?? 0) + 1)
+    ttls.set(key, Number(ttl) || -1)
+    return 'OK'
+  }
+  replies['EXISTS'] = ([, key = '']) => Number(ttls.has(key))
+  replies['TYPE'] = ([, key = '']) => (ttls.has(key) ? 'string' : 'none')
+  replies['PTTL'] = ([, key = '']) => ttls.get(key) ?? -2
+}
+
+/** The cluster has this key, from an earlier restore. */
+async function have(key: string): Promise<void> {
+  keep('keys-x.jsonl', keyNamed(key))
+  await restore()
+  for (const { asked } of cluster.nodes.values()) asked.length = 0
+}
+
 const keep = (name: string, ...keys: readonly StoredKey[]): void => writeFileSync(join(folder, name), keys.map((key) => `${storedLine(key)}\n`).join(''))
 const restore = (options = ''): Promise<TribRun> => trib(cluster, `restore${options} 127.0.0.1:7001 ${folder}`)
-const restoredAt = (letter: string): string[] => cluster.node(letter).asked.filter((command) => command.startsWith('RESTORE'))
+const restoredAt = (letter: string): string[] => cluster.node(letter).asked.filter((command) => command.startsWith('RESTORE {'))
+/** Without what the verification says at the end. */
+const ownLines = ({ lines }: TribRun): readonly string[] => lines.slice(0, lines.findIndex((line) => line.startsWith('[OK] Verified')))
 
 describe('trib restore', () => {
   it('brings each key to the node that serves it now', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(C))
     keep('keys-y.jsonl', keyNamed(B, { ttlMs: 500 }))
-    const { exitCode, lines } = await restore()
-    expect([exitCode, lines.slice(-3)]).toEqual([0, ['>>> Restoring keys from keys-x.jsonl', '>>> Restoring keys from keys-y.jsonl', '[OK] 3 keys restored, 0 already there and left alone.']])
+    const run = await restore()
+    expect([run.exitCode, ownLines(run).slice(-3)]).toEqual([0, ['>>> Restoring keys from keys-x.jsonl', '>>> Restoring keys from keys-y.jsonl', '[OK] 3 keys restored, 0 already there and left alone.']])
     expect([restoredAt('a'), restoredAt('b')]).toEqual([[`RESTORE ${A} 0 value of ${A}`, `RESTORE ${B} 500 value of ${B}`], [`RESTORE ${C} 0 value of ${C}`]])
   })
 
   it('lets keys expire when they would have', async () => {
     keep('keys-x.jsonl', keyNamed(A, { ttlMs: 5000, endsAtMs: NOW + 200 }), keyNamed(B, { ttlMs: 5000, endsAtMs: NOW }))
-    const { lines } = await restore()
+    const lines = ownLines(await restore())
     expect(restoredAt('a')).toEqual([`RESTORE ${A} 200 value of ${A}`])
     expect(lines.slice(-2)).toEqual(['[WARNING] Left out: 1 key that expired since the backup. --renew-ttl restores such keys, too.', '[OK] 1 key restored, 0 already there and left alone.'])
   })
@@ -48,32 +76,53 @@ describe('trib restore', () => {
   })
 
   it('leaves keys that are there, unless they are to be replaced', async () => {
-    keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
-    cluster.node('a').replies[`RESTORE ${A} 0 value of ${A}`] = (command) => (command.includes('REPLACE') ? 'OK' : new Error('BUSYKEY Target key name already exists.'))
-    expect((await restore()).lines.at(-1)).toBe('[OK] 1 key restored, 1 already there and left alone.')
-    expect((await restore(' --replace')).lines.at(-1)).toBe('[OK] 2 keys restored, 0 already there and left alone.')
+    await have(A)
+    keep('keys-x.jsonl', keyNamed(A, { ttlMs: 500_000 }), keyNamed(B))
+    expect(ownLines(await restore()).at(-1)).toBe('[OK] 1 key restored, 1 already there and left alone.')
+    expect(ownLines(await restore(' --replace --yes')).at(-1)).toBe('[OK] 2 keys restored, 0 already there and left alone.')
   })
 
   it('asks before it overwrites, and only then', async () => {
-    keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
-    expect(await restore(' --replace')).toMatchObject({ exitCode: 0, questions: [] })
-    cluster.node('a').asked.length = 0
-    cluster.node('a').replies[`EXISTS ${A}`] = 1
+    await have(A)
     expect(await restore(' --replace')).toMatchObject({ exitCode: 1, questions: ["Overwrite 1 key? (type 'yes' to accept): "], problems: ['*** Aborting...'] })
     expect(restoredAt('a')).toEqual([])
-    expect(await restore(' --replace --yes')).toMatchObject({ exitCode: 0, questions: [] })
+    keep('keys-x.jsonl', keyNamed(B))
+    expect(await restore(' --replace')).toMatchObject({ exitCode: 0, questions: [] })
+  })
+
+  it('does not say OK if a node lacks a key that it has taken', async () => {
+    keep('keys-x.jsonl', keyNamed(A), keyNamed(B, { dump: 'lost' }))
+    const { exitCode, lines, problems } = await restore()
+    expect([exitCode, problems[0], lines.at(-1)]).toEqual([1, '[ERR] Verification failed: 1 key unaccounted for, in slot 1.', '>>> Restoring keys from keys-x.jsonl'])
+  })
+
+  it('does not say OK if a key has lost its expiry', async () => {
+    keep('keys-x.jsonl', keyNamed(A, { ttlMs: 500_000 }))
+    const { replies } = cluster.node('a')
+    replies['PTTL'] = () => (restoredAt('a').length === 0 ? -2 : -1)
+    expect((await restore()).problems[0]).toMatch(/^\[ERR\] Verification failed: 1 key with another type or expiry/)
+  })
+
+  it('names a function library that a node cannot take, and restores the keys', async () => {
+    keep('keys-x.jsonl', keyNamed(A))
+    writeFileSync(join(folder, 'functions.jsonl'), libraryLines([['mine', 'code']]))
+    cluster.node('b').replies['FUNCTION'] = new Error("ERR unknown command 'FUNCTION'")
+    expect((await restore(' --dry-run')).lines).toContain("[WARNING] Function library mine is left out: 127.0.0.1:7002 replied to FUNCTION LIST: ERR unknown command 'FUNCTION'")
+    expect([(await restore()).exitCode, restoredAt('a').length, cluster.node('a').asked.includes('FUNCTION LOAD code')]).toEqual([0, 1, false])
+    writeFileSync(join(folder, 'functions.jsonl'), '["cut')
+    expect((await restore()).problems).toEqual(['[ERR] Line 1 of functions.jsonl is not a function library of a backup.'])
   })
 
   it('says what a node refuses', async () => {
-    keep('keys-x.jsonl', keyNamed(A), keyNamed(B))
-    cluster.node('a').replies[`RESTORE ${B}`] = new Error('OOM no')
+    keep('keys-x.jsonl', keyNamed(A), keyNamed(B, { dump: 'huge' }))
     expect(await restore()).toMatchObject({ exitCode: 1, problems: ['[ERR] Node 127.0.0.1:7001 replied to RESTORE: OOM no', '      1 key had been restored by then. Remove the cause first.', expect.stringContaining('trib resume'), expect.stringContaining('trib rollback')] })
   })
 
   it('counts only in a dry run', async () => {
     keep('keys-x.jsonl', keyNamed(A), keyNamed(B, { ttlMs: 1, endsAtMs: NOW }))
     expect((await restore(' --dry-run')).lines.at(-1)).toBe('Dry run: nothing was changed. 1 key would be restored where there are none.')
-    cluster.node('a').replies[`EXISTS ${A}`] = 1
+    expect(restoredAt('a')).toEqual([])
+    await have(A)
     expect((await restore(' --dry-run')).lines.at(-1)).toBe('Dry run: nothing was changed. 0 keys would be restored where there are none, and 1 would be left alone.')
     expect((await restore(' --dry-run --replace')).lines.at(-1)).toBe('Dry run: nothing was changed. 0 keys would be restored where there are none, and 1 would be overwritten.')
     expect(restoredAt('a')).toEqual([])
@@ -118,7 +167,7 @@ describe('trib restore', () => {
 
   it('brings a thousand keys, each once', async () => {
     keep('keys-x.jsonl', ...Array.from({ length: 1001 }, (_, i) => keyNamed(`${A}${i}`)))
-    expect((await restore()).lines.at(-1)).toBe('[OK] 1001 keys restored, 0 already there and left alone.')
+    expect(ownLines(await restore()).at(-1)).toBe('[OK] 1001 keys restored, 0 already there and left alone.')
     expect(new Set(restoredAt('a')).size).toBe(1001)
   })
 })

@@ -7,23 +7,34 @@ import { readBlob } from './string-encoding.ts'
 
 /* The layout of each type, as far as it takes to find where a value ends. */
 
-type Skip = (source: ByteSource) => unknown
+/** @returns the size of the strings that it has read past, unpacked */
+type Skip = (source: ByteSource) => number
 
-const text: Skip = readBlob
-const number: Skip = readLength
-const raw = (sizeBytes: number): Skip => (source) => source.skip(sizeBytes)
-const all = (...parts: readonly Skip[]): Skip => (source) => parts.forEach((part) => part(source))
+const text: Skip = (source) => readBlob(source).length
+const number: Skip = (source) => {
+  readLength(source)
+  return 0
+}
+const raw = (sizeBytes: number): Skip => (source) => {
+  source.skip(sizeBytes)
+  return 0
+}
+const all = (...parts: readonly Skip[]): Skip => (source) => parts.reduce((sizeBytes, part) => sizeBytes + part(source), 0)
 const numbers = (count: number): Skip => all(...Array.from({ length: count }, () => number))
 
-/** A count, and so many times these parts. */
-const list = (...parts: readonly Skip[]): Skip => (source) => {
-  for (let left = readLength(source); left > 0; left--) for (const part of parts) part(source)
+function times(count: number, part: Skip, source: ByteSource): number {
+  let sizeBytes = 0
+  for (let left = count; left > 0; left--) sizeBytes += part(source)
+  return sizeBytes
 }
+
+/** A count, and so many times these parts. */
+const list = (...parts: readonly Skip[]): Skip => (source) => times(readLength(source), all(...parts), source)
 
 /** Lengths from 253 on stand for NaN and the infinities. */
 const scoreText: Skip = (source) => {
   const length = source.byte()
-  if (length < 253) source.skip(length)
+  return raw(length < 253 ? length : 0)(source)
 }
 
 const TIME = raw(8)
@@ -43,17 +54,20 @@ function stream(revision: 1 | 2 | 3 | 4 | 5): Skip {
 /** By their tags: string, integer, float, short string (AR_RDB_TAG_*). */
 const ARRAY_ELEMENTS: readonly Skip[] = [text, raw(8), raw(8), text]
 
-/** The number of elements, the position of ARINSERT if there is one, and each element with its index and tag. */
+/** Its index, its tag and its value. */
+const arrayElement: Skip = (source) => {
+  number(source)
+  const tag = readLength(source)
+  const value = ARRAY_ELEMENTS[tag]
+  if (value === undefined) throw corrupt(`unknown array element ${tag}`)
+  return value(source)
+}
+
+/** The number of elements, the position of ARINSERT if there is one, and the elements. */
 const array: Skip = (source) => {
   const count = readLength(source)
   if (readLength(source) !== 0) number(source)
-  for (let left = count; left > 0; left--) {
-    number(source)
-    const tag = readLength(source)
-    const element = ARRAY_ELEMENTS[tag]
-    if (element === undefined) throw corrupt(`unknown array element ${tag}`)
-    element(source)
-  }
+  return times(count, arrayElement, source)
 }
 
 const PACKED = [TYPE.string, TYPE.hashZipmap, TYPE.listZiplist, TYPE.setIntset, TYPE.zsetZiplist, TYPE.hashZiplist, TYPE.hashListpack, TYPE.zsetListpack, TYPE.setListpack]
@@ -78,9 +92,14 @@ const LAYOUTS: ReadonlyMap<number, Skip> = new Map([
   [TYPE.array, array],
 ])
 
-/** Reads past a value of any type, a module's too, without building it. @throws RdbFormatError */
-export function skipObject(source: ByteSource, type: number): void {
+/**
+ * Reads past a value of any type, a module's too, without building it.
+ * @returns the size of its strings, unpacked; 0 for a module's value
+ * @throws RdbFormatError
+ */
+export function skipObject(source: ByteSource, type: number): number {
   const layout = LAYOUTS.get(type)
-  if (layout !== undefined) layout(source)
-  else if (skipForeignObject(source, type) === undefined) throw new RdbFormatError('unsupported', `it has a value of the unknown type ${type}`)
+  if (layout !== undefined) return layout(source)
+  if (skipForeignObject(source, type) === undefined) throw new RdbFormatError('unsupported', `it has a value of the unknown type ${type}`)
+  return 0
 }

@@ -5,6 +5,7 @@ import { scanKeys } from '../../key-scan.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { TribRefusal } from '../../refusal.ts'
+import { keysOfServer, type ComingKeys } from '../../verify/coming-keys.ts'
 import { warnOfSource } from '../describe-source.ts'
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
@@ -74,7 +75,9 @@ export class LiveImport {
       await this.keepingTrack(() => this.catchUp())
       if (this.needsLook) continue
       if (isFirst) {
-        this.context.onEvent({ kind: 'ok', text: `${this.record.keyCount} keys are copied. The cluster now follows ${this.source.name}.` })
+        const isVerified = await this.keepingTrack(() => this.verifyCopies())
+        if (isVerified === undefined) continue
+        this.context.onEvent({ kind: isVerified ? 'ok' : 'note', text: `${this.record.keyCount} keys are copied. The cluster now follows ${this.source.name}.` })
         isFirst = false
       }
       this.tellTaken()
@@ -89,6 +92,21 @@ export class LiveImport {
       }
       await delay(ROUND_MS)
     }
+  }
+
+  /**
+   * Done before the switch-over, because the application has nowhere to write from then until it is told to use the cluster.
+   * @returns false if the copies could not be fully verified; undefined if all keys must be looked at again first
+   */
+  private async verifyCopies(): Promise<boolean | undefined> {
+    const { source, copier, libraries, context: { verification, signal } } = this
+    if (verification === undefined) return false
+    const read = (): Promise<ComingKeys> => keysOfServer(source.node, signal)
+    await verification.expectArrivals({ read, replace: copier.taken.size === 0, libraries: libraries.copied, source: source.node })
+    // All that was just read must have been copied, also changes of which nobody tells.
+    this.askedAtMs = -Infinity
+    await this.catchUp()
+    return this.needsLook ? undefined : verification.checkArrivals()
   }
 
   private tellTaken(): void {

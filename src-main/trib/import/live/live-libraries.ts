@@ -12,6 +12,8 @@ const markOf = (name: Bytes, code: Bytes): string => `${name} ${createHash('sha1
 export class LiveLibraries {
   /** False if the cluster may lack a library of the source, or has other code for it. */
   areAllCopied = true
+  /** The names of those that it has. */
+  copied: readonly Bytes[] = []
   private readonly record: CopyRecord
   private readonly context: StepContext
   private readonly replace: boolean
@@ -41,8 +43,8 @@ export class LiveLibraries {
     await this.dropOwn((name) => last?.has(name) === true && !wanted.has(name))
     const onLoading = (name: Bytes, code: Bytes): void => record.loading(markOf(name, code))
     const isOwn = (name: Bytes, code: Bytes): boolean => record.libraries.has(markOf(name, code))
-    const leftOut = wanted.size === 0 ? [] : await carryLibraries(wanted, await presentPrimaries(context), { ...context, replace, isOwn, onLoading })
-    this.areAllCopied = leftOut.length === 0
+    this.copied = wanted.size === 0 ? [] : await carryLibraries(wanted, await presentPrimaries(context), { ...context, replace, isOwn, onLoading })
+    this.areAllCopied = this.copied.length === wanted.size
     this.last = wanted
   }
 

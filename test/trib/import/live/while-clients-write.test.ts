@@ -111,7 +111,7 @@ describe('the cluster follows', () => {
       for (let i = 0; i < 7; i++) write(`${C}never there`)
       source.tell('message', [A, B, C])
     }, () => expect(inCluster()).toEqual({ [A]: 'new', [B]: 'b' }))
-    expect([told('step'), told('ok'), told('warning'), savedValues()]).toEqual([['Copying 2 keys from DB 0 of 127.0.0.1:7001'], ['2 keys are copied. The cluster now follows 127.0.0.1:7001.'], [], []])
+    expect([told('step'), told('note')[0], told('warning'), savedValues()]).toEqual([['Copying 2 keys from DB 0 of 127.0.0.1:7001'], '2 keys are copied. The cluster now follows 127.0.0.1:7001.', [], []])
     expect(cluster.events.filter(({ kind }) => kind === 'following')).toMatchObject([{ behindMs: 0 }, { keyCount: 2, changesPerSecond: 2, waitingCount: 0 }, { changesPerSecond: 0, behindMs: 0 }])
     expect(cluster.events.filter(({ kind }) => kind === 'deletion')).toEqual([{ kind: 'deletion', node: second.name, seenAt: '127.0.0.1:7001, which has no such key any more', keys: [C] }])
   })

@@ -21,6 +21,7 @@ export function keyReply(node: PaperNode, [verb = '', ...args]: readonly string[
     case 'DEBUG':
       return args.slice(1).map((one) => (keys.has(one) ? createHash('sha1').update(keys.get(one)!).digest('hex') : '0'.repeat(40)))
     // It has ended before anybody looks.
+    case 'RESTORE':
     case 'RESTORE-ASKING':
       return node.isFull ? new Error(FULL) : 'OK'
     case 'MIGRATE':

@@ -1,0 +1,52 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { ByteSource } from '../../engine/replication/rdb/byte-source.ts'
+import { OBJECT_TYPE as TYPE, objectTypeOf } from '../../engine/replication/rdb/object-type.ts'
+import { RdbFormatError } from '../../engine/replication/rdb/rdb-format-error.ts'
+import { skipObject } from '../../engine/replication/rdb/skip-object.ts'
+import { versionOf } from '../preflight/readable.ts'
+
+/* What a DUMP payload tells without a server. */
+
+/** In place of the name of a type that only its server knows, such as a module's. */
+export const OTHER_TYPE = 'other'
+
+const EXPIRING_HASHES: readonly number[] = [TYPE.hashMetadataPreGa, TYPE.hashListpackExPreGa, TYPE.hashMetadata, TYPE.hashListpackEx]
+const TYPE_BYTES: Readonly<Record<string, readonly number[]>> = {
+  string: [TYPE.string],
+  list: [TYPE.list, TYPE.listZiplist, TYPE.listQuicklist, TYPE.listQuicklist2],
+  set: [TYPE.set, TYPE.setIntset, TYPE.setListpack],
+  zset: [TYPE.zset, TYPE.zset2, TYPE.zsetZiplist, TYPE.zsetListpack],
+  hash: [TYPE.hash, TYPE.hashZipmap, TYPE.hashZiplist, TYPE.hashListpack, ...EXPIRING_HASHES],
+  stream: [TYPE.streamListpacks, TYPE.streamListpacks2, TYPE.streamListpacks3, TYPE.streamListpacks4, TYPE.streamListpacks5],
+  array: [TYPE.array],
+}
+const TYPE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(TYPE_BYTES).flatMap(([name, bytes]) => bytes.map((byte) => [byte, name] as const)))
+/** The type byte, and the number by which a module names its type. */
+const MODULE_HEAD_BYTES = 10
+
+/** As TYPE would say it. */
+export function typeOfPayload(dump: Bytes): Bytes {
+  return TYPE_NAMES.get(dump.charCodeAt(0)) ?? OTHER_TYPE
+}
+
+/** Such a hash goes with its last field, though the key itself doesn't expire. */
+export function hasExpiringFields(dump: Bytes): boolean {
+  return EXPIRING_HASHES.includes(dump.charCodeAt(0))
+}
+
+/** A server that loads one payload of a format loads them all. */
+export function formatOf(dump: Bytes): string {
+  return `${versionOf(dump)} ${dump.slice(0, dump.charCodeAt(0) === TYPE.module2 ? MODULE_HEAD_BYTES : 1)}`
+}
+
+/** About the least memory that the value takes. Payloads are compressed, so their own size may be far less. */
+export function leastMemoryBytes(dump: Bytes): number {
+  const source = new ByteSource(Buffer.from(dump, 'latin1'))
+  try {
+    return Math.max(dump.length, skipObject(source, objectTypeOf(source.byte(), versionOf(dump))))
+  } catch (error) {
+    // A newer server's type. Whether it can be loaded is for the target to say.
+    if (error instanceof RdbFormatError) return dump.length
+    throw error
+  }
+}

@@ -1,0 +1,109 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import { OTHER_TYPE } from '../backup/payload-facts.ts'
+import type { Arrived } from '../event.ts'
+import type { SampledKey } from '../key-sample.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+import { readActivity } from './activity.ts'
+import { firstReading, withReading, type NodeActivity } from './activity-log.ts'
+import type { ComingKeys } from './coming-keys.ts'
+import { Comparison, type Compared, type ComparisonContext } from './comparison.ts'
+import { holdersAmong, reachable } from './holders.ts'
+import type { VerifiedScope } from './scope.ts'
+import { findKeys, takeSnapshot, type Snapshot } from './snapshot.ts'
+import { judge, type Evidence } from './verdict.ts'
+
+/** What a restore or an import is about to bring. */
+export interface Expectation {
+  /** Reads the files or the source. */
+  readonly read: () => Promise<ComingKeys>
+  /** Without it, keys that the cluster has stay as they are. */
+  readonly replace: boolean
+  /** The names of the function libraries that every primary must have. */
+  readonly libraries: readonly Bytes[]
+  /** The server that they come from. Its clients may remove keys before their turn. */
+  readonly source?: TribNode | undefined
+}
+
+type Facts = Omit<Arrived, 'isComplete' | 'absentCount'>
+
+interface WatchedSource {
+  readonly node: TribNode
+  /** Undefined if this user may not read its counters. */
+  readonly activity: NodeActivity | undefined
+}
+
+/** What the cluster must hold once keys from outside have arrived. It is judged like the snapshot before a move. */
+export class Arrivals {
+  private readonly expected: Snapshot
+  private readonly facts: Facts
+  private readonly source: WatchedSource | undefined
+  private readonly startedAtMs: number
+
+  private constructor(expected: Snapshot, facts: Facts, source: WatchedSource | undefined, startedAtMs: number) {
+    this.expected = expected
+    this.facts = facts
+    this.source = source
+    this.startedAtMs = startedAtMs
+  }
+
+  /** Call it before the first key is sent. @throws TribRefusal, ConnectFailure */
+  static async begin({ read, replace, libraries, source }: Expectation, scope: VerifiedScope, context: ComparisonContext): Promise<Arrivals> {
+    const startedAtMs = Date.now()
+    const reading = source && (await readActivity(source))
+    const coming = await read()
+    const holders = holdersAmong(await reachable(context.nodes, scope.nodeIds), context.nodes)
+    const there = replace ? [] : await findKeys(holders, coming.sample)
+    const sample = coming.sample.map((one, i) => ((there[i]?.type ?? 'none') === 'none' ? one : there[i]!))
+    const counts = new Map([...sample.map(({ key }) => [keySlot(key), 0] as const), ...coming.lastingCounts])
+    const { nodes } = await takeSnapshot(holders, { slots: [], sampleSize: 0 })
+    const expected = { nodes: nodes.map((node) => ({ ...node, libraries })), counts: [...counts], sharedSlots: [], sample }
+    const types = [...new Set(coming.sample.map(({ type }) => keyText(type)))].sort()
+    const facts = { keyCount: coming.keyCount, sampleCount: sample.length, types, libraryCount: libraries.length }
+    return new Arrivals(expected, facts, source && { node: source, activity: reading && firstReading(source.name, reading) }, startedAtMs)
+  }
+
+  /**
+   * @param activity what the cluster's nodes have counted since the operation began
+   * @throws TribRefusal, ConnectFailure
+   */
+  async compare(activity: Comparison['activity'], scope: VerifiedScope, context: ComparisonContext): Promise<Compared & { readonly arrived: Arrived }> {
+    const slots = this.expected.counts.map(([slot]) => slot)
+    const { evidence: seen } = await new Comparison(this.expected, activity, { ...scope, slots }, context).compareAll()
+    const atSource = await this.sourceActivity()
+    const evidence: Evidence = {
+      ...seen,
+      // Stray keys are compared by the verification of the whole operation.
+      after: { ...seen.after, nodes: seen.after.nodes.map((node) => ({ ...node, strayCount: 0 })) },
+      found: seen.found.map((found, i) => found && this.asExpected(found, this.expected.sample[i]!)),
+      activity: this.source !== undefined && atSource === undefined ? [] : [...seen.activity.map(withoutRestores), ...(atSource === undefined ? [] : [atSource])],
+      mayOverwrite: false,
+    }
+    const judged = judge(evidence)
+    // Outside a cluster, one command may remove keys of any number of slots.
+    const isExcused = judged.outcome === 'failed' && judged.changed.length + judged.lostLibraries.length === 0 && atSource !== undefined && atSource.since.deletes + atSource.since.flushes > 0
+    const verdict = isExcused ? { ...judged, outcome: 'unsure' as const } : judged
+    return { evidence, verdict, arrived: { ...this.facts, isComplete: verdict.outcome === 'verified', absentCount: verdict.fewerCount } }
+  }
+
+  private async sourceActivity(): Promise<NodeActivity | undefined> {
+    if (this.source?.activity === undefined) return undefined
+    const now = await readActivity(this.source.node)
+    // What a replica's primary deletes is deleted here, too.
+    return now && { ...withReading(this.source.activity, now, false), wasPrimary: true }
+  }
+
+  /** Evens out what could not be known beforehand: the name of a module's type, and when a time to live would begin. */
+  private asExpected(found: SampledKey, { type, endsAtMs }: SampledKey): SampledKey {
+    if (found.type === 'none') return found
+    const laterMs = (found.endsAtMs ?? Infinity) - (endsAtMs ?? 0)
+    const isOnTime = endsAtMs !== undefined && laterMs >= 0 && laterMs <= Date.now() - this.startedAtMs
+    return { ...found, type: type === OTHER_TYPE ? type : found.type, endsAtMs: isOnTime ? endsAtMs : found.endsAtMs }
+  }
+}
+
+/** The keys come by RESTORE, so these commands don't show that clients have written. */
+function withoutRestores(node: NodeActivity): NodeActivity {
+  return { ...node, since: { ...node.since, overwrites: node.since.overwrites - node.since.restores } }
+}

@@ -1,0 +1,76 @@
+import { keySlot } from '../../engine/key-slot.ts'
+import { readKeyFile } from '../backup/key-files.ts'
+import type { LoadedNode } from '../cluster-view.ts'
+import { countsBySlot } from '../key-sample.ts'
+import { countKeys } from '../mover/slot-commands.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { TribRefusal } from '../refusal.ts'
+import { readActivity } from './activity.ts'
+import { firstReading, withReading, type NodeActivity } from './activity-log.ts'
+import { failureLines } from './report.ts'
+import type { Snapshot } from './snapshot.ts'
+import { judge, keyCountOf, type Evidence } from './verdict.ts'
+
+export interface CheckedBackup {
+  readonly keyCount: number
+  readonly slotCount: number
+  /** How many keys the files have fewer than the servers, if their counters don't show that clients or expiry are the cause. */
+  readonly doubtfulCount: number
+}
+
+interface Counted {
+  readonly primary: LoadedNode
+  /** Undefined if this user may not read its counters. */
+  readonly activity: NodeActivity | undefined
+  readonly bySlot: ReadonlyMap<number, number>
+}
+
+/** Reads a backup's files back, and compares them slot by slot with what the servers have counted before and after. */
+export class BackupCheck {
+  private readonly before: readonly Counted[]
+
+  private constructor(before: readonly Counted[]) {
+    this.before = before
+  }
+
+  /** Call it before the first key is read. @throws TribRefusal, ConnectFailure */
+  static async begin(primaries: readonly LoadedNode[]): Promise<BackupCheck> {
+    return new BackupCheck(await Promise.all(primaries.map(async (primary) => {
+      const reading = await readActivity(primary.node)
+      const slots = slotsOf(primary.myself.slotRanges)
+      return { primary, activity: reading && firstReading(primary.node.name, reading), bySlot: countsBySlot(slots, await countKeys(primary.node, slots)) }
+    })))
+  }
+
+  /** @throws TribRefusal KEYS_MISSING, or if a file cannot be read; ConnectFailure */
+  async finish(folder: string, files: readonly string[]): Promise<CheckedBackup> {
+    const saved = await countLines(folder, files)
+    const after = await Promise.all(this.before.map((counted) => countAgain(counted, saved)))
+    const activity = after.flatMap((one) => one.activity ?? [])
+    const evidence: Evidence = { before: snapshotOf(after.flatMap(({ bySlot }) => [...bySlot])), after: snapshotOf([...saved]), found: [], activity: activity.length === after.length ? activity : [], nowMs: Date.now() }
+    const verdict = judge(evidence)
+    if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))
+    return { keyCount: keyCountOf(evidence.after), slotCount: saved.size, doubtfulCount: verdict.outcome === 'unsure' ? verdict.fewerCount : 0 }
+  }
+}
+
+async function countLines(folder: string, files: readonly string[]): Promise<Map<number, number>> {
+  const bySlot = new Map<number, number>()
+  for (const name of files) {
+    for await (const keys of readKeyFile(folder, name)) for (const slot of keys.map(({ key }) => keySlot(key))) bySlot.set(slot, (bySlot.get(slot) ?? 0) + 1)
+  }
+  return bySlot
+}
+
+/** Keys that went meanwhile need not be in the files, so a slot that seems to lack some is counted again. */
+async function countAgain({ primary, activity, bySlot }: Counted, saved: ReadonlyMap<number, number>): Promise<Counted> {
+  const short = [...bySlot].filter(([slot, count]) => count > (saved.get(slot) ?? 0))
+  const now = await countKeys(primary.node, short.map(([slot]) => slot))
+  const reading = await readActivity(primary.node)
+  const least = short.map(([slot, count], i) => [slot, Math.min(count, now[i]!)] as const)
+  return { primary, activity: activity && reading && withReading(activity, reading, false), bySlot: new Map([...bySlot, ...least]) }
+}
+
+function snapshotOf(counts: Snapshot['counts']): Snapshot {
+  return { nodes: [], counts, sharedSlots: [], sample: [] }
+}
