@@ -32,6 +32,8 @@ const BACKUP: readonly Rule[] = [
   [/^(\d+) keys? restored, (\d+) already there.*$/, (count, kept) => `已恢复 ${count} 个键，${kept} 个已存在并保持不变。`],
   [/^The cluster has (\d+) keys? of this backup already\..*$/, (count) => `集群中已有此备份中的 ${count} 个键。它们的值会先被保存，然后被覆盖。`],
   [/^The values that are overwritten are saved in (.+)$/s, (folder) => `被覆盖的值保存在 ${folder}`],
+  [/^Not fully verified: (\d+) keys? in \d+ slots? read back from the files, (\d+) fewer.*$/, (count, fewer) => `未能完全验证：从文件读回 ${count} 个键，比服务器的计数少 ${fewer} 个。客户端可能在此期间替换了键。`],
+  [/^Line (\d+) of (.+) is not a function library of a backup\.$/, (line, file) => `${file} 的第 ${line} 行已损坏。`],
   [/^Left out: (\d+) keys? that expired since the backup.*$/, (count) => `有 ${count} 个键在备份之后已过期，不会恢复。`],
   [/^The cluster needs repair: the backup holds.*$/, '集群需要修复：备份只包含可连接的主节点上的键。'],
   [/^There is a backup in (.+) already\..*$/s, (folder) => `${folder} 中已有备份，请选择其他文件夹。`],
