@@ -16,8 +16,8 @@ const FULL_BYTES = 1
 /** Enough for the buffers of clients and replicas, so that these alone evict nothing. */
 export const TIGHT_ROOM_BYTES = 3_000_000
 const AMPLE_ROOM_BYTES = 200_000_000
-/** Longer than any run. */
-const SYNC_DELAY_SECONDS = 3600
+/** The servers' default, and the time that gossip takes before trib begins. */
+const SYNC_DELAY_SECONDS = 8
 const CALM_MS = 12_000
 const LOG_LINES = 80
 
@@ -51,10 +51,13 @@ export class DrawnCluster {
     return new DrawnCluster(draw, nodes, ids, standalone)
   }
 
-  /** Makes one cluster of all but the spare node. Replicas that are not to have synced are kept from it. */
+  /** Makes one cluster of all but the spare node. */
   async form(): Promise<void> {
-    const members = [...this.nodes.slice(0, PRIMARIES), ...this.replications().map(({ replica }) => replica)]
-    await this.join(members, this.draw.operation.slotCounts)
+    await this.join(this.members, this.draw.operation.slotCounts)
+  }
+
+  /** Replicas that are not to have synced are kept from it. */
+  async attachReplicas(): Promise<void> {
     for (const { replica, primary, primaryId } of this.replications()) {
       if (this.draw.replicas === 'delayed') await primary.call('config', 'set', 'repl-diskless-sync-delay', SYNC_DELAY_SECONDS)
       if (this.draw.replicas === 'locked out') await replica.call('config', 'set', 'masterauth', 'wrong')
@@ -62,7 +65,7 @@ export class DrawnCluster {
     }
     if (!isUnsynced(this.draw.replicas)) await this.untilSynced()
     await until('all know the replicas', async () => {
-      const views = await Promise.all(members.map((node) => node.text('cluster', 'nodes')))
+      const views = await Promise.all(this.members.map((node) => node.text('cluster', 'nodes')))
       return views.every((view) => this.replications().every(({ primaryId }) => view.includes(`slave ${primaryId}`)))
     })
   }
@@ -190,6 +193,10 @@ export class DrawnCluster {
   async stop(): Promise<void> {
     await Promise.all(this.restarts.splice(0))
     await Promise.all(this.all.map((node) => node.stop('SIGKILL')))
+  }
+
+  private get members(): TestNode[] {
+    return [...this.nodes.slice(0, PRIMARIES), ...this.replications().map(({ replica }) => replica)]
   }
 
   /** As they were drawn. */

@@ -11,6 +11,7 @@ import type { ServerKind } from '../support/server-kinds.ts'
 import { breakSlots, leaveStrays } from './break-slots.ts'
 import { chance, type Draw } from './draw.ts'
 import { DrawnCluster, TIGHT_ROOM_BYTES } from './drawn-cluster.ts'
+import { isUnsynced } from './drawn-hazards.ts'
 import type { Hazard } from './refusals.ts'
 import { type TribRun, TribRuns } from './trib-runs.ts'
 import { disagreements, findHiddenKeys, findOpenSlots, type Verdict } from './verdict.ts'
@@ -44,7 +45,11 @@ export async function runDrawn(draw: Draw): Promise<DrawnResult> {
   const lab = new DataLab(draw, cluster)
   try {
     await cluster.form()
+    // A primary that got its keys before it had a replica has an offset of 0, as a replica without keys does.
+    const areReplicasLate = isUnsynced(draw.replicas)
+    if (!areReplicasLate) await cluster.attachReplicas()
     await lab.fill()
+    if (areReplicasLate) await cluster.attachReplicas()
     await cluster.limitMemory()
     lab.startWriters()
     const stuck = await runs.toTheEnd()

@@ -32,10 +32,10 @@ function countedWrite(this: Socket, ...args: unknown[]): boolean {
 /** A pipeline is corked: what was sent before has to leave, what comes after must not. */
 function interrupt(socket: Socket): void {
   while (socket.writableCorked > 0) socket.uncork()
+  writeFileSync(`${file}.struck`, '')
   if (kind === 'SIGINT' || kind === 'SIGKILL') process.kill(process.pid, kind)
   else if (kind === 'lost') socket.destroy(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }))
   else standStill()
-  if (kind !== 'SIGKILL') writeFileSync(`${file}.struck`, '')
 }
 
 function standStill(): void {

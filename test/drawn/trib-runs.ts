@@ -101,7 +101,8 @@ export class TribRuns {
       await this.cluster.mend()
       await this.cluster.untilCalm()
       if (this.isOver(isRolledBack)) return undefined
-      if (tries === QUIET_TRIES) return `${this.unfinished() ?? 'the operation'} came to no end: ${lastWords(this.runs.at(-1)!)}`
+      const hasHung = tries > 0 && this.runs.at(-1)!.finished.code === null
+      if (tries === QUIET_TRIES || hasHung) return `${this.unfinished() ?? 'the operation'} came to no end: ${lastWords(this.runs.at(-1)!)}`
       if (tries > 0) await new Promise((resolve) => setTimeout(resolve, BETWEEN_TRIES_MS))
       const run = await this.run(this.next(isRolledBack), undefined)
       const hazard = await this.heedRefusal(run)
@@ -168,7 +169,7 @@ export class TribRuns {
     const running = slotscope(['trib', ...argv], { env: { ...this.env(), ...interrupting }, timeoutMs: MOST_MS })
     const acted = interruption === undefined ? Promise.resolve(false) : this.actOnce(interruption, file, running)
     const finished = await running
-    const wasStruck = (await acted) || existsSync(`${file}.struck`) || (interruption?.kind === 'SIGKILL' && finished.code === null)
+    const wasStruck = (await acted) || existsSync(`${file}.struck`)
     const durationMs = performance.now() - startedAt
     if (interruption?.isHasty !== true) {
       await this.cluster.mend()
