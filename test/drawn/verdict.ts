@@ -11,7 +11,7 @@ import type { DrawnCluster } from './drawn-cluster.ts'
 const REST_MS = 15_000
 /** Each look starts a program. */
 const BETWEEN_CHECKS_MS = 700
-const DOWN_LINK = /^\[WARNING\].*replica.*(link|sync)/i
+const DOWN_LINK = /^\[WARNING\] (The link of replica|Replica \S+ does not have the data)/
 
 /** What is wrong once an operation has ended; nothing where all is well. */
 export interface Verdict {
