@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isMixed, type Versions, versionsName } from '../support/kind-data.ts'
 import { asComplaint, type Complaint, Refused } from './complaint.ts'
@@ -21,7 +22,7 @@ export interface Outcome {
   readonly complaints: readonly Complaint[]
 }
 
-/** Where the logs of the servers are kept after a failure. */
+/** Where the complaints and the logs of the servers are kept after a failure. */
 export function logFolder({ versions, operation }: Outcome): string {
   return join('.cache/servers-table', `${versionsName(versions)} ${operation}`.replaceAll(' ', '-'))
 }
@@ -41,12 +42,17 @@ export async function tryVersions(versions: Versions, operations: readonly Opera
     process.stderr.write(`${versionsName(versions)}, ${operation.name}: ${[verdictOf(outcome), ...outcome.complaints.map(({ brief }) => brief)].join('; ')}\n`)
     const isWell = outcome.complaints.length === 0
     if (isWell && (await isFit(cluster))) continue
-    if (!isWell) cluster.keepLogs(logFolder(outcome))
+    if (!isWell) keepFailure(cluster, outcome)
     await cluster.stop()
     cluster = new KindCluster(versions)
   }
   await cluster.stop()
   return outcomes
+}
+
+function keepFailure(cluster: KindCluster, outcome: Outcome): void {
+  cluster.keepLogs(logFolder(outcome))
+  writeFileSync(join(logFolder(outcome), 'complaints.txt'), `${outcome.complaints.map(({ detail }) => detail).join('\n')}\n`)
 }
 
 /** Three primaries with slots can replace one that is killed: two of them vote. Of two kinds, each operation begins with the same layout. */
