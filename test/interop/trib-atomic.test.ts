@@ -116,7 +116,8 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
     await target.call('cluster', 'setslot', 2, 'stable')
     const { code, stderr } = await cluster.trib(...argv('--migration', 'atomic'))
     expect(code).toBe(1)
-    expect(stderr).toContain('has keys of these slots already')
+    // Redis doesn't tell which slots such keys are of.
+    expect(stderr).toContain(kind === 'redis-8.8' ? 'has 1 key(s) of slots that it does not serve' : 'has keys of these slots already')
     await cluster.trib('fix', '--yes', '--replace', cluster.address(2))
     await client.del(key)
   }, 60_000)
