@@ -17,6 +17,8 @@ export interface ComingMove {
   readonly slots: readonly number[]
   /** It joins as part of the same plan, and gets the cluster's functions then. */
   readonly isNewcomer?: boolean | undefined
+  /** An earlier process began to move slots to this target, and its import may still be running. */
+  readonly isBegun?: boolean | undefined
 }
 
 /** What the preflight found that is no reason to refuse. */
@@ -113,8 +115,8 @@ async function checkTotal(target: TribNode, moves: readonly ComingMove[]): Promi
   const dialects = await Promise.all(moves.map(({ source }) => commonDialect(source, target)))
   if (dialects.every((dialect) => dialect === undefined)) return {}
   const { myself, info } = await target.view()
-  // Keys that a running import has brought are hidden, too. It is this operation's own, which was checked before it began, or it makes ours wait.
-  if (Number(info.get('cluster_slot_migration_active_tasks') ?? 0) > 0) return {}
+  // During an import DBSIZE leaves hidden keys out. If the import is this operation's own, they were counted before it began.
+  if (Number(info.get('cluster_slot_migration_active_tasks') ?? 0) > 0) return moves.some(({ isBegun }) => isBegun) ? {} : { obstacle: `Stray keys at ${target.name} cannot be counted until its atomic migration has ended.` }
   const { hiddenCount } = await readNodeKeys(target, myself)
   if (hiddenCount === 0) return {}
   const obstacle = `${target.name} has ${hiddenCount} key(s) of slots that it does not serve.`

@@ -26,7 +26,7 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
     if (step.do !== 'move-slots' || isBehind(index, direction, past)) continue
     const touched = slotsOf(past?.slots.get(index) ?? [])
     const move = direction === 'forward' ? await moveOn(step, context) : await moveBack(step, touched, context)
-    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, isNewcomer: joining.has(step.targetId) })
+    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, isNewcomer: joining.has(step.targetId), isBegun: touched.length > 0 })
   }
   return afterTrim(moves, context.settings, context)
 }

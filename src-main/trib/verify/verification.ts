@@ -1,5 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { least } from '../../engine/extremes.ts'
 import type { Arrived, TribEvent, Verified } from '../event.ts'
 import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
 import { settle } from '../operation/settle.ts'
@@ -57,8 +58,8 @@ class Verification implements OperationVerification {
   private readonly scope: VerifiedScope
   private readonly context: OperationContext
   private comparison: Comparison
-  /** By source. */
-  private readonly firstBatches = new Map<string, FirstBatch>()
+  /** By the lowest slot of each. */
+  private readonly firstBatches = new Map<number, FirstBatch>()
   private readonly movedSlots = new Map<string, number[]>()
   private arrivals: Arrivals | undefined
   private arrived: Arrived | undefined
@@ -105,7 +106,7 @@ class Verification implements OperationVerification {
     // A snapshot of its own, because the fewer commands clients send between the two, the fewer missing keys these can excuse.
     const comparison = await Comparison.begin({ ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch }, this.context)
     const folder = unusedFolder(join(this.request.folder, 'aside', `${this.request.operationId}-first-batch`))
-    this.firstBatches.set(sourceId, { comparison, folder })
+    this.firstBatches.set(least(batch), { comparison, folder })
     await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch((error: unknown) => {
       if (!(error instanceof TribRefusal)) throw error
       this.context.onEvent({ kind: 'warning', text: `The first batch moves without a copy on disk: ${error.message}` })
@@ -113,12 +114,12 @@ class Verification implements OperationVerification {
     return batch
   }
 
-  async afterBatch({ sourceId, targetId, slots }: SlotMove): Promise<void> {
+  async afterBatch({ targetId, slots }: SlotMove): Promise<void> {
     if (this.failure !== undefined) throw this.failure.refusal
-    const first = this.firstBatches.get(sourceId)
+    const first = this.firstBatches.get(least(slots))
     if (first !== undefined) {
       this.refuseLoss(await first.comparison.compareSlots(slots, targetId), first.folder)
-      this.dropFirstBatch(sourceId)
+      this.dropFirstBatch(least(slots))
     }
     if (this.scope.slots !== undefined || this.comparison.before.counts.length === 0) return
     this.movedSlots.set(targetId, [...(this.movedSlots.get(targetId) ?? []), ...slots])
@@ -147,7 +148,7 @@ class Verification implements OperationVerification {
     const compared = await this.comparison.compareAll()
     for (const targetId of this.movedSlots.keys()) this.refuseEviction(targetId)
     this.refuseLoss(compared)
-    for (const sourceId of this.firstBatches.keys()) this.dropFirstBatch(sourceId)
+    for (const slot of this.firstBatches.keys()) this.dropFirstBatch(slot)
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return this.arrived === undefined ? verified : { ...verified, isComplete: verified.isComplete && this.arrived.isComplete, arrived: this.arrived }
   }
@@ -186,9 +187,9 @@ class Verification implements OperationVerification {
     throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
   }
 
-  private dropFirstBatch(sourceId: string): void {
-    rmSync(this.firstBatches.get(sourceId)!.folder, { recursive: true, force: true })
-    this.firstBatches.delete(sourceId)
+  private dropFirstBatch(slot: number): void {
+    rmSync(this.firstBatches.get(slot)!.folder, { recursive: true, force: true })
+    this.firstBatches.delete(slot)
   }
 
   private save(isAtRest: boolean): void {

@@ -57,7 +57,7 @@
         <input type="checkbox" data-testid="change-eviction" checked={draft.settings.allowsEviction === true} onchange={(event) => changes.revise(draft.wanted, { ...draft.settings, allowsEviction: event.currentTarget.checked })} />
         <span>{app.messages.changes.fields.eviction}</span>
       </label>
-      {#if refusal?.about === 'eviction'}<span class="problem" role="alert">{problemOf('eviction')}</span>{/if}
+      {#if refusal?.about === 'eviction'}<p class="problem" role="alert">{problemOf('eviction')}</p>{/if}
     </div>
   {/if}
 </div>
