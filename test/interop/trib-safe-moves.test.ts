@@ -174,7 +174,7 @@ describe.each(['redis-server', 'slotscope'] as const)('a slot that was handed ov
     const client = cluster.client()
     for (const _ of [1, 2]) {
       const refused = await cluster.trib('resume', operation, '--throttle', '100000')
-      expect(refused.stdout + refused.stderr).toContain('Its memory is full')
+      expect(refused.stdout + refused.stderr).toContain('0 B left under maxmemory')
       const values = await Promise.all(tagsOf(6).flatMap((tag, slot) => Array.from({ length: 100 }, (_, i) => client.get(`{${tag}}:0:${i * 6 + slot}`))))
       expect(values.filter((value) => value === null)).toHaveLength(0)
     }
@@ -193,7 +193,7 @@ describe('a target that takes no keys', () => {
     await cluster.nodes[1]!.call('config', 'set', 'maxmemory', '1')
     const refused = await cluster.trib('reshard', cluster.address(0), '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', '20', '--yes')
     expect(refused.code).toBe(1)
-    expect(refused.stdout + refused.stderr).toContain('Its memory is full')
+    expect(refused.stdout + refused.stderr).toContain('0 B left under maxmemory')
     for (const node of cluster.nodes) expect(await node.text('cluster', 'nodes')).not.toMatch(/\[\d+-[<>]-/)
     await cluster.nodes[1]!.call('config', 'set', 'maxmemory', '0')
     await expectWhole(ledger)

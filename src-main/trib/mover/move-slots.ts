@@ -15,6 +15,7 @@ import { waitUntilReady } from './wait-until-ready.ts'
  */
 export async function moveSlots(move: SlotMove, context: StepContext): Promise<void> {
   if (move.slots.length === 0) return
+  if (context.moveRefusal !== undefined) throw context.moveRefusal
   const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
   await refuseLosingStrays(move, source, context)
   await waitUntilReady(move, context)

@@ -5,6 +5,7 @@ import type { SlotRange } from '../plan/allocate-slots.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
+import type { TribRefusal } from '../refusal.ts'
 import type { TribAccess } from '../trib-node.ts'
 import type { Expectation } from '../verify/arrivals.ts'
 import type { CopiedSlots, CopiesMark } from './journal-record.ts'
@@ -54,6 +55,8 @@ export interface OperationContext {
   readonly verification?: OperationVerification | undefined
   /** By slot: why the preflight does not let it move as a whole. */
   readonly keyByKey?: ReadonlyMap<number, string> | undefined
+  /** Why the preflight lets no more slots move at all. */
+  readonly moveRefusal?: TribRefusal | undefined
 }
 
 export interface StepContext extends OperationContext {

@@ -5,7 +5,6 @@ import { stepWords } from '../plan/step-words.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
-import type { Preflight } from '../preflight/moves.ts'
 import { preflightOperation } from '../preflight/operation.ts'
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
@@ -90,8 +89,8 @@ export async function resumeOperation(operationId: string, request: RunRequest):
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
     const past = resumable(operationId, folder)
     if (past.isRollingBack) await refuseHalfUndone(past, context)
-    const keyByKey = await preflightAgain(past, 'forward', folder, context)
-    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, keyByKey }, async (checked) => {
+    const found = await noting(folder, operationId, () => preflightResume(past, context))
+    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, ...found }, async (checked) => {
       const { journal } = Journal.reopen(folder, operationId)
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
       await closing(journal, () => new Executor(header.plan.steps, journal, checked, findJournal(folder, operationId)).run())
@@ -107,7 +106,8 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   const folder = folderOfJournal(request, operationId)
   const { header } = reversible(operationId, folder)
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
-    const keyByKey = await preflightAgain(reversible(operationId, folder), 'back', folder, context)
+    const past = reversible(operationId, folder)
+    const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
     // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
     await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey }, async (checked) => {
       const { journal, state } = Journal.reopen(folder, operationId)
@@ -117,18 +117,28 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   })
 }
 
-/** The journal keeps only the reason of a refusal, so the other direction stays open. */
-async function preflightAgain(past: JournalState, direction: 'forward' | 'back', folder: string, context: OperationContext): Promise<Preflight['keyByKey']> {
-  const { plan, operationId } = past.header
+/** A refusal stops the next move and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */
+async function preflightResume(past: JournalState, context: OperationContext): Promise<Pick<OperationContext, 'keyByKey' | 'moveRefusal'>> {
   try {
-    const { keyByKey, warnings } = await preflightOperation(plan, direction, context, past)
-    if (direction === 'forward') for (const text of warnings) context.onEvent({ kind: 'warning', text })
-    return keyByKey
+    const { keyByKey, warnings } = await preflightOperation(past.header.plan, 'forward', context, past)
+    for (const text of warnings) context.onEvent({ kind: 'warning', text })
+    return { keyByKey }
   } catch (error) {
+    if (error instanceof TribRefusal && error.code === 'TARGET_REFUSES') return { moveRefusal: error }
+    throw error
+  }
+}
+
+/** For what comes before an operation goes on. The journal keeps only the reason of a refusal, so both directions stay open. */
+async function noting<T>(folder: string, operationId: string, check: () => Promise<T>): Promise<T> {
+  try {
+    return await check()
+  } catch (error) {
+    const refusal = asRefusal(error)
     const { journal } = Journal.reopen(folder, operationId)
-    journal.append({ record: 'failed', step: 0, message: error instanceof Error ? error.message : String(error) })
+    journal.append({ record: 'failed', step: 0, message: refusal instanceof Error ? refusal.message : String(refusal) })
     journal.close()
-    throw withAdvice(error, journal)
+    throw withAdvice(refusal, journal)
   }
 }
 
