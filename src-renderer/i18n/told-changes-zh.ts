@@ -138,7 +138,7 @@ const REFUSALS: readonly Rule[] = [
   [/^Gave up after (\d+) s\..*$/s, (seconds) => `等待 ${seconds} 秒后放弃。`],
   [/^Node (\S+) cannot load keys of type (\S+) from (.+?): .*$/s, (node, type, source) => `${node} 无法加载来自 ${source} 的 ${type} 类型的键。请升级它，或选择其他目标。`],
   [/^Node (\S+) has (.+) left under maxmemory, and would get about (.+?B)\.\s+(It would evict)?.*$/s, (node, free, size, evicts) => `${node} 距 maxmemory 还剩 ${free}，却将收到约 ${size}。请调高 maxmemory${evicts ? '，或允许它淘汰键' : ''}。`],
-  [/^Verification failed: (\S+) has evicted (\d+) keys? while.*$/s, (node, count) => `验证失败：${node} 在接收槽期间淘汰了 ${count} 个键。请调高它的 maxmemory。`],
+  [/^Verification failed: (\S+) has evicted (\d+) keys? while.*$/s, (node, count) => `验证失败：${node} 在接收键期间淘汰了 ${count} 个键。请调高它的 maxmemory。`],
   [/^Verification failed: (\d+) keys? unaccounted for, in slots? (.+?)\.(?:\s+(.*))?$/s, (count, slots, more = '') => `验证失败：有 ${count} 个键去向不明，位于槽 ${slots}。${more}`],
   [/^Verification failed: (.+)$/s, (why) => `验证失败：${why}`],
   [/^there is no (?:such (?:change|operation)|unfinished operation with this name)$/, '它已经不存在了。'],

@@ -7,7 +7,7 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
 import type { TribRefusal } from '../refusal.ts'
 import type { TribAccess } from '../trib-node.ts'
-import type { Expectation } from '../verify/arrivals.ts'
+import type { Expectation } from '../verify/expectation.ts'
 import type { CopiedSlots, CopiesMark } from './journal-record.ts'
 import type { NodePool } from './node-pool.ts'
 

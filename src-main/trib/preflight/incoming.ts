@@ -1,6 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { KeyOwners } from '../backup/key-owners.ts'
-import { formatOf, leastMemoryBytes, typeOfPayload } from '../backup/payload-facts.ts'
+import { formatOf, leastMemoryBytes, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import type { TribListener } from '../event.ts'
 import { lookAtKeys } from '../key-sample.ts'

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
+import { FOOTER_BYTES, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
@@ -25,7 +26,6 @@ export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; reado
 const SAMPLE_KEYS = 1000
 /** DUMP of a larger key would hold up its node. */
 export const MOST_PAYLOAD_BYTES = 4_000_000
-const FOOTER_BYTES = 10
 const UNREADABLE = /payload version|Bad data format/
 /** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */
 const LAST_VERSION_WITHOUT_FUNCTIONS = 9
@@ -49,11 +49,6 @@ export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, num
   const functions = await node.send(['FUNCTION', 'DUMP'], PATIENT_MS)
   if (functions.type === 'bulk') return [emptyString(versionOf(functions.bytes))]
   return (await lacksFunctions(node)) ? [emptyString(LAST_VERSION_WITHOUT_FUNCTIONS)] : []
-}
-
-/** The version of RDB in which a payload is written. */
-export function versionOf(dump: Bytes): number {
-  return dump.charCodeAt(dump.length - FOOTER_BYTES) + 256 * dump.charCodeAt(dump.length - FOOTER_BYTES + 1)
 }
 
 function emptyString(version: number): Payload {

@@ -16,7 +16,8 @@ import { TribRefusal } from '../refusal.ts'
 import { dropCopies } from '../safe-deletion.ts'
 import { serverWords } from '../server-words.ts'
 import type { TribNode } from '../trib-node.ts'
-import { keysOfServer, type ComingKeys } from '../verify/coming-keys.ts'
+import { keysOfServer } from '../verify/coming-keys.ts'
+import type { ComingKeys } from '../verify/expectation.ts'
 
 /**
  * Moves or copies all keys in one database of a standalone server to the owners of their slots, with MIGRATE, while the source keeps

@@ -1,30 +1,17 @@
-import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
-import { OTHER_TYPE } from '../backup/payload-facts.ts'
+import { OTHER_TYPE } from '../../engine/replication/rdb/payload-facts.ts'
 import type { Arrived } from '../event.ts'
 import type { SampledKey } from '../key-sample.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readActivity } from './activity.ts'
 import { firstReading, withReading, type NodeActivity } from './activity-log.ts'
-import type { ComingKeys } from './coming-keys.ts'
 import { Comparison, type Compared, type ComparisonContext } from './comparison.ts'
+import type { Expectation } from './expectation.ts'
 import { holdersAmong, reachable } from './holders.ts'
 import type { VerifiedScope } from './scope.ts'
 import { findKeys, takeSnapshot, type Snapshot } from './snapshot.ts'
 import { judge, type Evidence } from './verdict.ts'
-
-/** What a restore or an import is about to bring. */
-export interface Expectation {
-  /** Reads the files or the source. */
-  readonly read: () => Promise<ComingKeys>
-  /** Without it, keys that the cluster has stay as they are. */
-  readonly replace: boolean
-  /** The names of the function libraries that every primary must have. */
-  readonly libraries: readonly Bytes[]
-  /** The server that they come from. Its clients may remove keys before their turn. */
-  readonly source?: TribNode | undefined
-}
 
 type Facts = Omit<Arrived, 'isComplete' | 'absentCount'>
 

@@ -1,22 +1,14 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { KeyFile } from '../backup/backup-folder.ts'
 import { batchesOf } from '../backup/key-files.ts'
-import { hasExpiringFields, typeOfPayload } from '../backup/payload-facts.ts'
+import { hasExpiringFields, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
 import { lookAtKeys, type SampledKey } from '../key-sample.ts'
 import { scanKeys } from '../key-scan.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
+import type { ComingKeys } from './expectation.ts'
 import { SlotTally } from './slot-tally.ts'
-
-/** Keys that are to arrive in the cluster, as a reading of their own has found them. */
-export interface ComingKeys {
-  readonly keyCount: number
-  /** By slot, without keys that may expire meanwhile. */
-  readonly lastingCounts: ReadonlyMap<number, number>
-  /** Some of each type, spread evenly. */
-  readonly sample: readonly SampledKey[]
-}
 
 /** A type's sample is halved when it reaches this size. */
 const MOST_OF_A_TYPE = 4000

@@ -198,7 +198,7 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
   })
 
   describe('that loses keys while they arrive', () => {
-    const KEY_COUNT = 1500
+    const KEY_COUNT = 2000
     const fill = (): Promise<unknown> => source.call('eval', `for i = 1, ${KEY_COUNT} do redis.call('set', '{b}' .. i, i) end`, 0)
 
     /** Runs trib slowly, and does something to the cluster once the first keys are there. */

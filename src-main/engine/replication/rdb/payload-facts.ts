@@ -1,9 +1,8 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { ByteSource } from '../../engine/replication/rdb/byte-source.ts'
-import { OBJECT_TYPE as TYPE, objectTypeOf } from '../../engine/replication/rdb/object-type.ts'
-import { RdbFormatError } from '../../engine/replication/rdb/rdb-format-error.ts'
-import { skipObject } from '../../engine/replication/rdb/skip-object.ts'
-import { versionOf } from '../preflight/readable.ts'
+import type { Bytes } from '../../bytes.ts'
+import { ByteSource } from './byte-source.ts'
+import { OBJECT_TYPE as TYPE, objectTypeOf } from './object-type.ts'
+import { RdbFormatError } from './rdb-format-error.ts'
+import { skipObject } from './skip-object.ts'
 
 /* What a DUMP payload tells without a server. */
 
@@ -23,6 +22,14 @@ const TYPE_BYTES: Readonly<Record<string, readonly number[]>> = {
 const TYPE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(TYPE_BYTES).flatMap(([name, bytes]) => bytes.map((byte) => [byte, name] as const)))
 /** The type byte, and the number by which a module names its type. */
 const MODULE_HEAD_BYTES = 10
+
+/** After the value: the version in two bytes, and a checksum. */
+export const FOOTER_BYTES = 10
+
+/** The version of RDB in which a payload is written. */
+export function versionOf(dump: Bytes): number {
+  return dump.charCodeAt(dump.length - FOOTER_BYTES) + 256 * dump.charCodeAt(dump.length - FOOTER_BYTES + 1)
+}
 
 /** As TYPE would say it. */
 export function typeOfPayload(dump: Bytes): Bytes {
