@@ -110,8 +110,8 @@ export function readJournalText(text: string): JournalState | undefined {
       case 'resumed':
         failure = undefined
         if (!isRollingBack) break
-        // A rollback that was refused may have moved some slots back, so all moves are looked at again.
-        for (const [index, step] of header.plan.steps.entries()) if (step.do === 'move-slots' || undone.has(index)) done.delete(index)
+        // A rollback that was refused may have moved some keys back, so all moves are looked at again.
+        for (const [index, step] of header.plan.steps.entries()) if (step.do === 'move-slots' || step.do === 'import-keys' || undone.has(index)) done.delete(index)
         undone.clear()
         copies.clear()
         isRollingBack = false

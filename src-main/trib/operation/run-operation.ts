@@ -156,7 +156,7 @@ function beingRolledBack(operationId: string): TribRefusal {
 /** Checked again once the nodes are locked, because another process may have ended the operation meanwhile. */
 function resumable(operationId: string, folder: string): JournalState {
   const state = unfinished(operationId, folder)
-  const isOfMoves = state.header.plan.steps.some((step) => step.do === 'move-slots')
+  const isOfMoves = state.header.plan.steps.some((step) => step.do === 'move-slots' || step.do === 'import-keys')
   if (state.isRollingBack && (state.failure === undefined || !isOfMoves)) throw beingRolledBack(operationId)
   return state
 }

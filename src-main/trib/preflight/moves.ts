@@ -4,6 +4,8 @@ import type { MoveSettings } from '../mover/move-settings.ts'
 import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { readNodeKeys } from '../node-keys.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -47,6 +49,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     take(own, await checkRoom(target, own, settings))
     take(own, await checkTotal(target, own))
   }
+  for (const [source, own] of Map.groupBy(moves, (move) => move.source)) await refuseLosingLibraries(source, own)
   return { keyByKey, warnings: [...warnings] }
 }
 
@@ -97,6 +100,20 @@ async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promi
   if (different.length === 0) return {}
   const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
   return { warning, obstacle: different.some((name) => there!.has(name)) ? warning : undefined }
+}
+
+/** A primary that gives away its last slot becomes a replica, and drops its own libraries. */
+async function refuseLosingLibraries(source: TribNode, moves: readonly ComingMove[]): Promise<void> {
+  const leaving = new Set(moves.flatMap(({ slots }) => slots))
+  const owned = slotsOf((await source.view()).myself.slotRanges)
+  if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return
+  const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
+  const only = [...(own?.keys() ?? [])].filter((name) => others.every((there) => there?.has(name) === false))
+  if (only.length === 0) return
+  throw new TribRefusal('TARGET_REFUSES', [
+    `[ERR] Node ${source.name} would lose function libraries with its last slot that none of the receiving nodes has: ${only.map(keyText).join(', ')}.`,
+    '      Load them there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
+  ])
 }
 
 async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings): Promise<Finding> {

@@ -6,6 +6,7 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding } from '../replica-link.ts'
+import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const POLL_MS = 100
@@ -44,6 +45,20 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
     if (syncCount > mostSyncs) throw notSynced(`Replica ${replica.name} starts to sync with its master ${primary.name} again and again, and never finishes.`)
     return link.sentence
   }, SYNC_MS, POLL_MS)
+  await refuseDiverged(replica, primary, context)
+}
+
+/**
+ * A replica skips a command that it doesn't know or can't run, and stays connected. It counts those since its start, so a later full sync
+ * may have made up for them. That is likely only if it can run all that its primary can.
+ */
+async function refuseDiverged(replica: TribNode, primary: TribNode, { onEvent }: SyncContext): Promise<void> {
+  const errorCount = Number((await infoOf(replica, 'stats')).get('unexpected_error_replies') ?? 0)
+  if (errorCount === 0) return
+  const sentence = `Replica ${replica.name} has failed to run ${errorCount} command(s) of its master, and may not hold all its data.`
+  const [own, theirs] = await Promise.all([serverFacts(replica), serverFacts(primary)])
+  if (own.release === theirs.release) return onEvent({ kind: 'warning', text: sentence })
+  throw new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, '      Its log names them. If it is older than its master, update it. If it has synced in full since, clear its counters: CONFIG RESETSTAT.'])
 }
 
 function notSynced(sentence: string): TribRefusal {

@@ -31,18 +31,18 @@ export function verifiedOf({ before, after, found, activity: nodes }: Evidence, 
 
 /** What is wrong, for a verdict that has failed. */
 export function failureLines({ before, after, activity: nodes, strays }: Evidence, verdict: Verdict): string[] {
-  const { fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } = verdict
+  const { hasLostKeys, fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } = verdict
   const earlier = new Map(strays === 'none' ? [] : before.nodes.map((node) => [node.nodeId, node]))
   const stranding = after.nodes.filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0)).map(({ name }) => name)
   const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] => nodes.filter(holds).map(({ name }) => `${name} ${words}`)
   const facts = [
-    fewerCount > 0 && `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
+    hasLostKeys && `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
     strandedCount > 0 && `${counted(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
     lostHiddenCount > 0 && `${counted(lostHiddenCount, 'key')} gone that lay at a node which did not serve their slot.`,
     changed.length > 0 && `${counted(changed.length, 'key')} with another type or expiry: ${namesOf(changed)}.`,
     lostLibraries.length > 0 && `Function libraries are gone: ${lostLibraries.map(keyText).join(', ')}.`,
-    missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
-    fewerCount > 0 && nodes.length > 0 && `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
+    hasLostKeys && missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
+    hasLostKeys && nodes.length > 0 && `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
     ...where(({ since }) => since.streamErrors > 0, 'could not load all that it was sent: see its log.'),
     ...where(({ since, wasPrimary }) => wasPrimary && since.flushes > 0, 'was flushed meanwhile.'),
     ...where(({ hasRestarted }) => hasRestarted, 'was restarted meanwhile.'),

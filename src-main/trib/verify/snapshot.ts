@@ -17,6 +17,7 @@ export interface NodeSnapshot {
   readonly nodeId: string
   readonly name: string
   readonly keyCount: number
+  readonly servesSlots: boolean
   /** Keys of slots that it neither serves nor imports. */
   readonly strayCount: number
   /** Keys that are in no slot's count: it hides them, or only some slots were counted. */
@@ -68,7 +69,7 @@ async function countAt(holder: Holder, slots: readonly number[] | undefined): Pr
   const { bySlot, hiddenCount } = keys
   const keyCount = [...bySlot.values()].reduce((sum, count) => sum + count, hiddenCount)
   const libraries = await librariesIfListed(node)
-  return { holder, bySlot, facts: { nodeId: myself.nodeId, name: node.name, keyCount, hiddenCount, strayCount: strayCountOf(keys, myself), libraries: libraries && [...libraries.keys()] } }
+  return { holder, bySlot, facts: { nodeId: myself.nodeId, name: node.name, keyCount, servesSlots: myself.slotRanges.length > 0, hiddenCount, strayCount: strayCountOf(keys, myself), libraries: libraries && [...libraries.keys()] } }
 }
 
 async function countSome(node: TribNode, slots: readonly number[]): Promise<NodeKeys> {

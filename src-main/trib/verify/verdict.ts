@@ -25,6 +25,8 @@ export interface Evidence {
 export interface Verdict {
   /** unsure: keys are gone, and clients or expiry may have removed them, but the servers' counters don't show that they did. */
   readonly outcome: 'verified' | 'unsure' | 'failed'
+  /** Whether more keys are gone than anything can account for. A verdict may fail for other reasons. */
+  readonly hasLostKeys: boolean
   /** By how many keys the slots have shrunk, and which slots. */
   readonly fewerCount: number
   readonly slots: readonly number[]
@@ -68,7 +70,8 @@ export function judge(evidence: Evidence): Verdict {
     activity,
   }
   const isBroken = facts.changed.length + facts.strandedCount + facts.lostHiddenCount + facts.lostLibraries.length > 0
-  return { ...facts, outcome: isBroken ? 'failed' : outcomeOf([...shortfalls.values()], missing, evidence, activity) }
+  const outcome = outcomeOf([...shortfalls.values()], missing, evidence, activity)
+  return { ...facts, hasLostKeys: outcome === 'failed', outcome: isBroken ? 'failed' : outcome }
 }
 
 function isDue({ type, endsAtMs }: SampledKey, nowMs: number): boolean {
@@ -157,12 +160,12 @@ function lostHidden({ before, after, activity: nodes }: Evidence, activity: Acti
   return Math.max(0, vanished - gained - activity.duplicates - activity.expired - activity.evicted - activity.deletes - activity.removals - sumOf(nodes.map(({ ownDeletes }) => ownDeletes)))
 }
 
-/** Libraries that a node has lost, or that no node has any more. */
+/** Libraries that a node has lost while it serves slots, or that no node has any more. One that leaves the cluster drops its own. */
 function lostLibraries(before: Snapshot, after: Snapshot): Bytes[] {
   if (after.nodes.some(({ libraries }) => libraries === undefined)) return []
   const anywhere = after.nodes.flatMap(({ libraries = [] }) => libraries)
   const lost = before.nodes.flatMap(({ nodeId, libraries = [] }) => {
-    const now = after.nodes.find((node) => node.nodeId === nodeId)?.libraries ?? anywhere
+    const now = after.nodes.find((node) => node.nodeId === nodeId && node.servesSlots)?.libraries ?? anywhere
     return libraries.filter((name) => !now.includes(name))
   })
   return [...new Set(lost)]

@@ -52,6 +52,28 @@ describe.skipIf((['redis-6.2', 'redis-7.4', 'redis-8.6', 'redis-8.8'] as const).
     expect(on.stdout).toContain('4000 keys before and 4000 after')
   })
 
+  it('a node keeps its last slot while no other has its functions', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    const library = '#!lua name=own\nredis.register_function("own", function() return 1 end)'
+    await source.call('function', 'load', library)
+    const drain = () => cluster.trib('del-node', cluster.address(1), cluster.ids[0]!, '--drain', '--yes')
+    expect([await drain(), await slotsAt(source)]).toMatchObject([{ code: 1, stderr: expect.stringContaining('would lose function libraries') }, '0-5460'])
+    await target.call('function', 'load', library)
+    expect(await drain()).toMatchObject({ code: 0, stdout: expect.stringContaining('1 function library') })
+  })
+
+  it('a replica that has failed to run a command of its primary does not take over', async () => {
+    const { cluster, source } = await threePrimaries(['redis-7.4', 'redis-7.4', 'redis-7.4', 'redis-8.8'], 1)
+    const replica = cluster.nodes[3]!
+    expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!)).code).toBe(0)
+    // The replica has another type under this name, as if it had missed a command.
+    await replica.call('debug', 'populate', 1, '{b}')
+    await source.call('hset', '{b}:0', 'field', 'value')
+    await source.call('wait', 1, 10_000)
+    expect(await cluster.trib('failover', cluster.address(3), '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('has failed to run 1 command(s)') })
+    expect(await slotsAt(source)).toBe('0-5460')
+  })
+
   it('stray keys that the target hides are kept', async () => {
     const { cluster, source, target } = await threePrimaries('redis-8.8')
     await source.call('set', '{b}own', 'value')

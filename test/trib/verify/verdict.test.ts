@@ -12,7 +12,7 @@ const KEY: SampledKey = { database: 0, key: '{b}1', type: 'hash' }
 const GONE: SampledKey = { ...KEY, type: 'none' }
 
 function snapshot(counts: Record<number, number>, node: Partial<NodeSnapshot> = {}): Snapshot {
-  return { nodes: [{ nodeId: 'a', name: 'a:1', keyCount: 0, strayCount: 0, hiddenCount: 0, libraries: [], ...node }], counts: Object.entries(counts).map(([slot, count]) => [Number(slot), count]), sharedSlots: [], sample: [] }
+  return { nodes: [{ nodeId: 'a', name: 'a:1', keyCount: 0, servesSlots: true, strayCount: 0, hiddenCount: 0, libraries: [], ...node }], counts: Object.entries(counts).map(([slot, count]) => [Number(slot), count]), sharedSlots: [], sample: [] }
 }
 
 /** A primary whose INFO was this at the snapshot, and is that now. */
@@ -89,4 +89,10 @@ it('no key may be left out of the clients’ reach, and after fix none may stay 
 it('a function library stays unless somebody deletes it', () => {
   const before = snapshot({}, { libraries: ['one'] })
   expect([counted(''), counted('cmdstat_function|delete:calls=1')].map((activity) => outcomeOf({ before, activity }))).toEqual(['failed', 'verified'])
+})
+
+it('a node that has left the cluster may drop a library that another has', () => {
+  const before = snapshot({}, { libraries: ['one'] })
+  const nodes = [{ ...before.nodes[0]!, servesSlots: false, libraries: [] }, { ...before.nodes[0]!, nodeId: 'b' }]
+  expect([nodes, nodes.slice(0, 1)].map((left) => outcomeOf({ before, after: { ...before, nodes: left } }))).toEqual(['verified', 'failed'])
 })
