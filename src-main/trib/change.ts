@@ -1,5 +1,6 @@
 import { formatAddress } from '../explorer/address.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { KeyOwners } from './backup/key-owners.ts'
 import { loadCluster, type ClusterView } from './cluster-view.ts'
 import type { TribEvent, TribListener } from './event.ts'
 import { readNewcomers } from './newcomers.ts'
@@ -12,6 +13,7 @@ import { moveSteps } from './plan/move-steps.ts'
 import type { SlotMove } from './plan/plan-primary.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import type { NodeTimeoutStep, Step } from './plan/step.ts'
+import { preflightIncoming } from './preflight/incoming-steps.ts'
 import type { Preflight } from './preflight/moves.ts'
 import { preflightPlanned } from './preflight/operation.ts'
 import { announceEstimates } from './preview.ts'
@@ -195,6 +197,7 @@ function stepWords(steps: readonly Step[]): string {
 export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     refuseStale(plan, view)
+    await preflightIncoming(plan.steps, async () => new KeyOwners(view.loaded), request)
     const moves = plan.steps.flatMap((step) => (step.do === 'move-slots' && plan.kind !== 'fix' ? [{ ...step, slots: slotsOf(step.ranges) }] : []))
     for (const text of (await preflightPlanned(view, moves, plan.nodes, request)).warnings) request.onEvent({ kind: 'warning', text })
     if (request.isDryRun === true) {

@@ -1,10 +1,12 @@
 import { join } from 'node:path'
+import { KeyOwners } from '../backup/key-owners.ts'
 import type { TribEvent, TribListener } from '../event.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { stepWords } from '../plan/step-words.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
+import { preflightIncoming } from '../preflight/incoming-steps.ts'
 import { preflightOperation } from '../preflight/operation.ts'
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
@@ -117,8 +119,9 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   })
 }
 
-/** A refusal stops the next move and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */
+/** A refusal of moves stops the next of them and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */
 async function preflightResume(past: JournalState, context: OperationContext): Promise<Pick<OperationContext, 'keyByKey' | 'moveRefusal'>> {
+  await preflightIncoming(past.header.plan.steps.filter((_, index) => !past.done.has(index)), () => KeyOwners.of(context), context)
   try {
     const { keyByKey, warnings } = await preflightOperation(past.header.plan, 'forward', context, past)
     for (const text of warnings) context.onEvent({ kind: 'warning', text })

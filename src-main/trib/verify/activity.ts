@@ -65,7 +65,7 @@ export function readingOf(infoText: string, atMs: number): Reading {
     expired: numbers('expired_keys'),
     evicted: numbers('evicted_keys'),
     removals: calls(REMOVALS),
-    deletes: calls(['del', 'unlink']),
+    deletes: calls(DELETES),
     // A hash goes with its last field.
     rareRemovals: calls(RARE_REMOVALS) + numbers('expired_subkeys', 'expired_fields'),
     absoluteExpiries: calls(['pexpireat', 'hpexpireat']),
