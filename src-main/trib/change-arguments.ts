@@ -8,16 +8,16 @@ const MOVING: ReadonlySet<WantedChange['kind']> = new Set(['reshard', 'move-slot
 /** The arguments of `slotscope trib` that do the same. */
 export function argumentsFor(wanted: WantedChange, seed: string, settings?: MoveSettings): string[] {
   const [name = '', ...rest] = ownArguments(wanted, seed)
-  return [name, ...(settings !== undefined && MOVING.has(wanted.kind) ? settingArguments(settings) : []), ...rest]
+  const eviction = settings?.allowsEviction === true ? ['--allow-eviction'] : []
+  return [name, ...(settings !== undefined && MOVING.has(wanted.kind) ? settingArguments(settings) : []), ...eviction, ...rest]
 }
 
-function settingArguments({ migration = 'auto', keysPerSecond, replace, moveBigKeys, allowsEviction }: MoveSettings): string[] {
+function settingArguments({ migration = 'auto', keysPerSecond, replace, moveBigKeys }: MoveSettings): string[] {
   return [
     ...(migration === 'auto' ? [] : ['--migration', migration]),
     ...(keysPerSecond === undefined ? [] : ['--throttle', String(keysPerSecond)]),
     ...(replace ? ['--replace'] : []),
     ...(moveBigKeys ? ['--move-big-keys'] : []),
-    ...(allowsEviction === true ? ['--allow-eviction'] : []),
   ]
 }
 

@@ -39,6 +39,7 @@ export async function keyCountOf(node: TribNode): Promise<number> {
 export async function inEachDatabase(node: TribNode): Promise<TribNode[]> {
   if (!(await node.hasManyDatabases())) return [node]
   const others = (await databaseSizes(node)).filter(({ database }) => database !== node.database)
+  for (const { database } of others) if ((await node.accessTo(database)) === 'forbidden') throw unseenDatabase(node, `has keys in database ${database}`)
   return [node, ...(await Promise.all(others.map(({ database }) => node.inDatabase(database))))]
 }
 
@@ -57,10 +58,17 @@ export async function refuseMissingDatabases(source: TribNode, target: TribNode)
 async function probedSizes(node: TribNode): Promise<DatabaseSize[]> {
   const sizes: DatabaseSize[] = []
   for (let database = 0; ; database++) {
-    if (database > 0 && !(await node.hasDatabase(database))) return sizes
+    const access = database === 0 ? 'allowed' : await node.accessTo(database)
+    if (access === 'forbidden' && (await node.hasManyDatabases())) throw unseenDatabase(node, `may have keys in database ${database}`)
+    if (access !== 'allowed') return sizes
     const reply = await (await node.inDatabase(database)).send(['DBSIZE'])
     if (reply.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} does not say how many keys it has. It replied to DBSIZE: ${reply.message}`])
     const keyCount = Number(replyBytes(reply))
     if (keyCount > 0) sizes.push({ database, keyCount })
   }
+}
+
+/** A node deletes the keys of a slot that it gives away in all its databases, also in those that we can't see. */
+function unseenDatabase(node: TribNode, what: string): TribRefusal {
+  return new TribRefusal('NO_AUTH', [`[ERR] Node ${node.name} ${what}, which this user may not select. Give a user who may use all databases.`])
 }

@@ -87,6 +87,8 @@ export interface Verified {
   readonly meanwhile?: { readonly expired: number; readonly evicted: number; readonly deletingCommands: number } | undefined
   /** Keys that an earlier verification of this operation found missing. */
   readonly writtenOffCount: number
+  /** Replicas that have failed to run commands of their primary meanwhile. A failover to them may lose keys. */
+  readonly divergedReplicas: readonly string[]
   /** For a restore or an import. */
   readonly arrived?: Arrived | undefined
 }

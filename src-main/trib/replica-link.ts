@@ -12,6 +12,8 @@ export type ReplicaLink = { readonly state: 'synced' } | { readonly state: 'sync
 
 export const LINK_ADVICE = "The replica's log says why. Often its masterauth is missing or wrong, or it is older than its master and cannot load its data."
 
+export const RESYNC_ADVICE = 'Its log says why. If it is older than its master, update it. Then let it sync in full: remove it with trib del-node, restart it, and add it again.'
+
 /** Where neither INFO nor ROLE is allowed, keys are counted. Clients write meanwhile, so a replica may lack this share of them. */
 const LAGGING_SHARE = 0.01
 
@@ -71,4 +73,10 @@ export async function replicaHolding(replica: TribNode): Promise<'keys' | 'nothi
   if ((await shardKeyCount(replica)) > 0) return 'keys'
   const wasNeverUp = (await infoOf(replica, 'replication')).get('master_link_down_since_seconds') === '-1'
   return wasNeverUp || (await keyCountOf(replica)) > 0 ? 'never-synced' : 'nothing'
+}
+
+/** Says so if a replica has failed to run commands of its primary since its start. @throws ConnectFailure */
+export async function skippedCommands(replica: TribNode): Promise<string | undefined> {
+  const count = Number((await infoOf(replica, 'stats')).get('unexpected_error_replies') ?? 0)
+  return count === 0 ? undefined : `Replica ${replica.name} has failed to run ${count} command(s) of its master, and may not hold all its data.`
 }

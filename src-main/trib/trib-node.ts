@@ -8,6 +8,7 @@ import { ConnectFailure, failureOfReply } from '../explorer/connect-failure.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { fieldMap } from '../explorer/key-spec.ts'
 import { NodeConnection } from '../explorer/node-connection.ts'
 import { refusalOfFailure, TribRefusal } from './refusal.ts'
 
@@ -104,7 +105,7 @@ export class TribNode {
     return node
   }
 
-  /** Whether a cluster node has numbered databases (Valkey 9, `cluster-databases`). @throws ConnectFailure */
+  /** Whether a cluster node has, or may have, numbered databases (Valkey 9, `cluster-databases`). @throws ConnectFailure */
   hasManyDatabases(): Promise<boolean> {
     this.manyDatabases ??= this.askForManyDatabases()
     return this.manyDatabases
@@ -113,7 +114,17 @@ export class TribNode {
   private async askForManyDatabases(): Promise<boolean> {
     const reply = await this.connection.send(['CONFIG', 'GET', 'cluster-databases'])
     const items = replyItems(reply)
-    return items === undefined ? this.hasDatabase(1) : Number(replyBytes(items[1]) ?? 1) > 1
+    if (items !== undefined) return Number(replyBytes(items[1]) ?? 1) > 1
+    const access = await this.accessTo(1)
+    return access === 'forbidden' ? this.isValkey9() : access === 'allowed'
+  }
+
+  /** Every user may send HELLO, while INFO may be forbidden. */
+  private async isValkey9(): Promise<boolean> {
+    const [hello, info] = await this.connection.pipeline([['HELLO'], ['INFO', 'server']])
+    const fields = fieldMap(hello)
+    const version = replyBytes(fields.get('server')) === 'valkey' ? replyBytes(fields.get('version')) : parseInfoFields(replyBytes(info) ?? '').get('valkey_version')
+    return Number.parseInt(version ?? '0') >= 9
   }
 
   /**
@@ -121,11 +132,17 @@ export class TribNode {
    * @throws ConnectFailure
    */
   async hasDatabase(database: number): Promise<boolean> {
+    return (await this.accessTo(database)) === 'allowed'
+  }
+
+  /** A database that this user may not select may have keys all the same. @throws ConnectFailure */
+  async accessTo(database: number): Promise<'allowed' | 'forbidden' | 'absent'> {
     try {
       await this.inDatabase(database)
-      return true
+      return 'allowed'
     } catch (error) {
-      if (error instanceof ConnectFailure && (error.reason === 'no-permission' || /out of range|not allowed in cluster mode/.test(error.detail))) return false
+      if (error instanceof ConnectFailure && error.reason === 'no-permission') return 'forbidden'
+      if (error instanceof ConnectFailure && /out of range|not allowed in cluster mode/.test(error.detail)) return 'absent'
       throw error
     }
   }

@@ -43,11 +43,13 @@ export class KeyRestorer {
     const { onEvent, meter, signal } = this.choices
     for (const file of files) {
       onEvent({ kind: 'step', text: `Restoring keys from ${file.name}` })
-      for await (const { database, keys } of batchesOf(folder, file)) {
-        await meter?.admit(keys.length, signal)
-        if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
-        await this.take(keys, database)
-        meter?.keysMoved(keys.length)
+      for await (const { database, keys: batch } of batchesOf(folder, file)) {
+        for (const keys of meter?.portions(batch) ?? [batch]) {
+          await meter?.admit(keys.length, signal)
+          if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+          await this.take(keys, database)
+          meter?.keysMoved(keys.length)
+        }
       }
     }
     this.tellOthers()

@@ -7,7 +7,7 @@ export const failoverCommand: Subcommand = {
   name: 'failover',
   operands: 'host:port [node_id]',
   summary: 'Makes a replica the primary: the node named, or the one addressed.',
-  options: [option.FORCE, option.TAKEOVER, ...option.CHANGE_OPTIONS],
+  options: [option.FORCE, option.TAKEOVER, option.ALLOW_EVICTION, ...option.CHANGE_OPTIONS],
   seed: 'first',
   async run(session) {
     const { operands } = session.args

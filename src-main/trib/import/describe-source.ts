@@ -15,7 +15,10 @@ import { refuseClusterNode } from './refuse-cluster-node.ts'
 
 /** Warns of what a server's clients do that a cluster refuses, and of databases that are left behind. @throws TribRefusal, ConnectFailure */
 export async function warnOfSource(node: TribNode, onEvent: TribListener): Promise<void> {
-  const stats = await infoOf(node, 'commandstats')
+  await warnOfDatabases(node, onEvent, await infoOf(node, 'commandstats'))
+}
+
+async function warnOfDatabases(node: TribNode, onEvent: TribListener, stats: ReadonlyMap<string, string> = new Map()): Promise<void> {
   const others = (await databaseSizes(node)).map(({ database }) => database).filter((database) => database !== node.database)
   for (const text of clusterWarnings(stats, others)) onEvent({ kind: 'warning', text })
 }
@@ -24,6 +27,8 @@ interface SourceLook {
   readonly sourceAccess?: TribAccess | undefined
   readonly replace?: boolean | undefined
   readonly settings?: MoveSettings | undefined
+  /** A live import gives its warnings when it runs. */
+  readonly isLive?: boolean | undefined
   readonly isDryRun?: boolean | undefined
   readonly onEvent: TribListener
 }
@@ -33,7 +38,7 @@ interface SourceLook {
  * dry run what else it has.
  * @throws TribRefusal, ConnectFailure
  */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isDryRun, onEvent }: SourceLook): Promise<void> {
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isDryRun, onEvent }: SourceLook): Promise<void> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
@@ -41,7 +46,7 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
     await incoming.addServer(node)
     await incoming.refuseUnfit(node.name, { settings, onEvent })
     await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
-    if (isDryRun !== true) return
+    if (isDryRun !== true) return isLive === true ? undefined : await warnOfDatabases(node, onEvent)
     onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
     await warnOfSource(node, onEvent)
   } finally {

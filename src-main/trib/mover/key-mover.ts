@@ -65,7 +65,7 @@ export class KeyMover {
   /** Batches that are sent together: as many keys as one batch may have, whatever slots they are in. */
   private *turns(keysBySlot: readonly (readonly Bytes[])[]): Generator<Bytes[][]> {
     let turn: Bytes[][] = []
-    let room = this.batch.current
+    let room = this.keysAtOnce
     for (const keys of keysBySlot) {
       for (let at = 0; at < keys.length; ) {
         const batch = keys.slice(at, at + room)
@@ -75,10 +75,14 @@ export class KeyMover {
         if (room > 0) continue
         yield turn
         turn = []
-        room = this.batch.current
+        room = this.keysAtOnce
       }
     }
     if (turn.length > 0) yield turn
+  }
+
+  private get keysAtOnce(): number {
+    return Math.min(this.batch.current, this.context.meter.brake?.mostKeysAtOnce ?? Infinity)
   }
 
   private async migrate(batches: readonly (readonly Bytes[])[]): Promise<void> {

@@ -9,8 +9,16 @@ export interface Throttle {
   keysPerSecond: number | undefined
 }
 
+/** Stops keys before they are sent, for another reason than speed. */
+export interface Brake {
+  readonly mostKeysAtOnce: number
+  /** @throws TribRefusal if this many keys must not be sent */
+  admit(keyCount: number): Promise<void>
+}
+
 /** Counts what all pairs of nodes move together, reports progress once a second, and slows them down to the throttle. */
 export class MoveMeter {
+  brake: Brake | undefined
   private slotCount = 0
   private keyCount = 0
   private foreseen = { slots: 0, keys: 0 }
@@ -64,11 +72,20 @@ export class MoveMeter {
     this.queue = { keys: this.throttle.keysPerSecond === undefined ? 0 : before + keys, atMs: performance.now() }
     while (before > 0 && signal?.aborted !== true) {
       const { keysPerSecond } = this.throttle
-      if (keysPerSecond === undefined) return
+      if (keysPerSecond === undefined) break
       const since = performance.now()
       // In short portions, because the throttle may change meanwhile.
       await delay(Math.min(LONGEST_WAIT_MS, Math.ceil((before * 1000) / keysPerSecond)))
       before -= ((performance.now() - since) * keysPerSecond) / 1000
+    }
+    await this.brake?.admit(keys)
+  }
+
+  /** Cuts a batch into as many as the brake wants. Each is cut only when the one before has been sent. */
+  *portions<T>(keys: readonly T[]): Generator<readonly T[]> {
+    for (let at = 0, count; at < keys.length; at += count) {
+      count = this.brake?.mostKeysAtOnce ?? keys.length
+      yield keys.slice(at, at + count)
     }
   }
 

@@ -11,7 +11,7 @@ import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { MOST_PAYLOAD_BYTES, refuseUnreadable, type Payload } from './readable.ts'
-import { bytesPerKey, refuseWithoutRoom, roomAt, type Room } from './room.ts'
+import { bytesPerKey, refuseWithoutRoom, roomAt, unknownRoom, type Room } from './room.ts'
 
 /** What one primary would be sent. */
 interface Share {
@@ -76,7 +76,7 @@ export class IncomingKeys {
   async refuseUnfit(sourceName: string, { settings, onEvent }: { readonly settings?: MoveSettings | undefined; readonly onEvent: TribListener }): Promise<void> {
     for (const [owner, { payloads, room, sizeBytes }] of this.shares) {
       await refuseUnreadable(owner, [...payloads.values()], sourceName)
-      const warning = room && refuseWithoutRoom(owner.name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
+      const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(owner.name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
       if (warning !== undefined) onEvent({ kind: 'warning', text: warning })
     }
   }

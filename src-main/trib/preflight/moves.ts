@@ -9,13 +9,14 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
-import { modulesLacking, payloadsOf, readabilityAt, refuseUnreadable } from './readable.ts'
-import { refuseWithoutRoom, roomAt, sizeOfKeys } from './room.ts'
+import { modulesLacking, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
+import { refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
 export interface ComingMove {
   readonly source: TribNode
   readonly target: TribNode
+  readonly targetReplicas: readonly TribNode[]
   readonly slots: readonly number[]
   /** It joins as part of the same plan, and gets the cluster's functions then. */
   readonly isNewcomer?: boolean | undefined
@@ -44,7 +45,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkTypes, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings))
     take(own, await checkTotal(target, own))
@@ -92,14 +93,24 @@ async function areAlike(source: TribNode, target: TribNode): Promise<boolean> {
   return own.release !== undefined && own.release === other.release
 }
 
-/** An atomic migration of Redis replaces the target's libraries with the source's. */
+/** An atomic migration of Redis loads the source's libraries at the target. That replaces those of the same name, or fails if functions clash. */
 async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promise<Finding> {
   if (isNewcomer === true) return {}
   const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
-  const different = own === undefined || there === undefined ? [] : notIn(own, there)
-  if (different.length === 0) return {}
+  if (own === undefined || there === undefined) return (await commonDialect(source, target)) === 'redis' ? { obstacle: 'This user may not list function libraries, and an atomic migration may replace some.' } : {}
+  const different = notIn(own, there)
   const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
-  return { warning, obstacle: different.some((name) => there!.has(name)) ? warning : undefined }
+  return different.length === 0 ? {} : { warning, obstacle: warning }
+}
+
+/** A replica skips a key that it can't load, and stays connected. The next failover would lose it. */
+async function checkReplicas({ source, target, slots, targetReplicas }: ComingMove): Promise<Finding> {
+  for (const replica of targetReplicas) {
+    if ((await areAlike(replica, source)) || (await areAlike(replica, target))) continue
+    const counts = countsBySlot(slots, await countKeys(source, slots))
+    if (counts.size > 0) await refuseUnreadableAtReplica(replica, await payloadsOf(source, counts), source.name)
+  }
+  return {}
 }
 
 /** A primary that gives away its last slot becomes a replica, and drops its own libraries. */
@@ -108,22 +119,23 @@ async function refuseLosingLibraries(source: TribNode, moves: readonly ComingMov
   const owned = slotsOf((await source.view()).myself.slotRanges)
   if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return
   const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
-  const only = [...(own?.keys() ?? [])].filter((name) => others.every((there) => there?.has(name) === false))
+  const only = [...(own ?? [])].filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code)).map(([name]) => name)
   if (only.length === 0) return
   throw new TribRefusal('TARGET_REFUSES', [
     `[ERR] Node ${source.name} would lose function libraries with its last slot that none of the receiving nodes has: ${only.map(keyText).join(', ')}.`,
-    '      Load them there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
+    '      Load the same code there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
   ])
 }
 
 async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings): Promise<Finding> {
   const room = await roomAt(target)
-  if (room === undefined) return {}
+  if (room === undefined) return unknownRoom(target).then((warning) => ({ warning, obstacle: warning }))
   // A source that has given away its last slot is a replica now. In a rollback it drops what it holds before it gets its keys back.
   if ((await target.view()).myself.role === 'replica') return { obstacle: `${target.name} has little room left under maxmemory.` }
   let sizeBytes = 0
   for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)))
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
+  if (room.evicts && allowsEviction !== true) return { obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }
   return { warning, obstacle: sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM ? `${target.name} has little room left under maxmemory.` : undefined }
 }
 

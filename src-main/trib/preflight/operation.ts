@@ -1,4 +1,4 @@
-import type { ClusterView } from '../cluster-view.ts'
+import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
 import { waitForTrim, type Waiting } from '../node-keys.ts'
 import type { JournalState } from '../operation/journal-record.ts'
@@ -8,9 +8,11 @@ import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
-import { connectAll, type TribAccess } from '../trib-node.ts'
+import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
+import { reachable } from '../verify/holders.ts'
 import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
 
+type Ends = Pick<ComingMove, 'source' | 'target' | 'slots'>
 type RunAccess = TribAccess & Pick<OperationContext, 'onEvent'> & { readonly signal?: AbortSignal | undefined; readonly settings?: MoveSettings | undefined }
 
 /**
@@ -21,14 +23,29 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
   // A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round.
   if (plan.kind === 'fix') return { keyByKey: new Map(plan.steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : [])).map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [] }
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
+  const members = plan.steps.some((step) => step.do === 'move-slots') ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
   const moves: ComingMove[] = []
   for (const [index, step] of plan.steps.entries()) {
     if (step.do !== 'move-slots' || isBehind(index, direction, past)) continue
     const touched = slotsOf(past?.slots.get(index) ?? [])
     const move = direction === 'forward' ? await moveOn(step, context) : await moveBack(step, touched, context)
-    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, isNewcomer: joining.has(step.targetId), isBegun: touched.length > 0 })
+    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, targetReplicas: replicasOf(move.target, members), isNewcomer: joining.has(step.targetId), isBegun: touched.length > 0 })
   }
   return afterTrim(moves, context.settings, context)
+}
+
+function replicasOf(primary: TribNode, members: readonly LoadedNode[]): TribNode[] {
+  const primaryId = members.find(({ node }) => node === primary)?.myself.nodeId
+  return members.filter(({ myself }) => primaryId !== undefined && myself.primaryId === primaryId).map(({ node }) => node)
+}
+
+/** The nodes that get keys in an operation, or in its rollback. */
+export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward' | 'back'): string[] {
+  const primaryIds = nodes.filter(({ role }) => role === 'primary').map(({ nodeId }) => nodeId)
+  return [...new Set(steps.flatMap((step) => {
+    if (step.do === 'move-slots') return [direction === 'forward' ? step.targetId : step.sourceId]
+    return direction === 'forward' && (step.do === 'import-keys' || step.do === 'restore-keys') ? primaryIds : []
+  }))]
 }
 
 function isBehind(index: number, direction: 'forward' | 'back', past: JournalState | undefined): boolean {
@@ -36,12 +53,12 @@ function isBehind(index: number, direction: 'forward' | 'back', past: JournalSta
   return direction === 'back' ? past.undone.has(index) : past.done.has(index) && !past.isRollingBack
 }
 
-async function moveOn({ sourceId, targetId, ranges }: MoveSlotsStep, context: OperationContext): Promise<ComingMove | undefined> {
+async function moveOn({ sourceId, targetId, ranges }: MoveSlotsStep, context: OperationContext): Promise<Ends | undefined> {
   const [source, target] = await context.nodes.all([await presentPrimary(sourceId, context), await presentPrimary(targetId, context)])
   return source === target ? undefined : { source: source!, target: target!, slots: slotsOf(ranges) }
 }
 
-async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly number[], context: OperationContext): Promise<ComingMove | undefined> {
+async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly number[], context: OperationContext): Promise<Ends | undefined> {
   if (touched.length === 0) return undefined
   const [presentSource, presentTarget] = [await presentPrimary(sourceId, context), await presentPrimary(targetId, context)]
   // A source that gave away its last slot is a replica of the target, and has all its keys already. It gives them up first.
@@ -64,7 +81,7 @@ export async function preflightPlanned(view: ClusterView, moves: readonly SlotMo
   const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), request)
   try {
     const nodes = new Map([...members, ...joining.map(({ nodeId }, i) => [nodeId, newcomers[i]!] as const)])
-    const coming = moves.map(({ sourceId, targetId, slots }) => ({ source: nodes.get(sourceId)!, target: nodes.get(targetId)!, slots, isNewcomer: !members.has(targetId) }))
+    const coming = moves.map(({ sourceId, targetId, slots }) => ({ source: nodes.get(sourceId)!, target: nodes.get(targetId)!, targetReplicas: replicasOf(nodes.get(targetId)!, view.loaded), slots, isNewcomer: !members.has(targetId) }))
     return await afterTrim(coming, request.settings ?? DEFAULT_MOVE_SETTINGS, { onEvent: request.onEvent, signal: request.signal })
   } finally {
     for (const node of newcomers) node.close()

@@ -29,6 +29,8 @@ export const MOST_PAYLOAD_BYTES = 4_000_000
 const UNREADABLE = /payload version|Bad data format/
 /** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */
 const LAST_VERSION_WITHOUT_FUNCTIONS = 9
+const LAST_SHARED_VERSION = 11
+const FIRST_VALKEY_VERSION = 80
 
 /**
  * A payload of each type in a sample of a node's keys. Without any, a string as the node would dump it.
@@ -104,6 +106,17 @@ export async function refuseUnreadable(node: TribNode, payloads: readonly Payloa
     `[ERR] Node ${node.name} cannot load keys of type ${found.type} from ${sourceName}: ${found.reply}`,
     '      It is older than the source and cannot read its keys: update it, or choose another target.',
   ])
+}
+
+/**
+ * A replica takes no probe, so the versions of RDB are compared. A server reads its own and earlier ones; Valkey 9 none of Redis's after 11.
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseUnreadableAtReplica(replica: TribNode, payloads: readonly Payload[], sourceName: string): Promise<void> {
+  const [own] = (await payloadsOf(replica, new Map())).map(({ dump }) => versionOf(dump))
+  const isReadable = (version: number): boolean => own === undefined || version === own || version <= (own >= FIRST_VALKEY_VERSION ? LAST_SHARED_VERSION : own)
+  if (payloads.every(({ dump }) => isReadable(versionOf(dump)))) return
+  throw new TribRefusal('TARGET_REFUSES', [`[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`, '      It is older than the source: update it first, or choose another target.'])
 }
 
 /** The names of the modules that the source has loaded and the target has not. Undefined if one of them doesn't say. @throws ConnectFailure */

@@ -6,8 +6,8 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding } from '../replica-link.ts'
-import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
+import { divergenceOf, lackOfRoom } from './successor.ts'
 
 const POLL_MS = 100
 /** For a full sync that is under way. */
@@ -45,20 +45,22 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
     if (syncCount > mostSyncs) throw notSynced(`Replica ${replica.name} starts to sync with its master ${primary.name} again and again, and never finishes.`)
     return link.sentence
   }, SYNC_MS, POLL_MS)
-  await refuseDiverged(replica, primary, context)
 }
 
 /**
- * A replica skips a command that it doesn't know or can't run, and stays connected. It counts those since its start, so a later full sync
- * may have made up for them. That is likely only if it can run all that its primary can.
+ * The same for a replica that is to take over. It must also have all its primary's keys, and room for them. A forced failover is for
+ * emergencies, so it gets these as warnings.
+ * @throws TribRefusal, ConnectFailure
  */
-async function refuseDiverged(replica: TribNode, primary: TribNode, { onEvent }: SyncContext): Promise<void> {
-  const errorCount = Number((await infoOf(replica, 'stats')).get('unexpected_error_replies') ?? 0)
-  if (errorCount === 0) return
-  const sentence = `Replica ${replica.name} has failed to run ${errorCount} command(s) of its master, and may not hold all its data.`
-  const [own, theirs] = await Promise.all([serverFacts(replica), serverFacts(primary)])
-  if (own.release === theirs.release) return onEvent({ kind: 'warning', text: sentence })
-  throw new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, '      Its log names them. If it is older than its master, update it. If it has synced in full since, clear its counters: CONFIG RESETSTAT.'])
+export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
+  const { mode = 'plain', allowsEviction, onEvent } = context
+  await refuseUnsyncedReplica(replica, primary, context)
+  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary, onEvent)), await lackOfRoom(replica, primary)]
+  for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
+    if (refusal === undefined) continue
+    if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal
+    onEvent({ kind: 'warning', text: refusal.lines[0]!.replace('[ERR] ', '') })
+  }
 }
 
 function notSynced(sentence: string): TribRefusal {

@@ -1,5 +1,6 @@
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -8,6 +9,7 @@ import type { TribNode } from '../trib-node.ts'
 
 /** How much more a node may hold. */
 export interface Room {
+  readonly limitBytes: number
   readonly freeBytes: number
   /** Its `maxmemory-policy`. */
   readonly policy: string
@@ -17,12 +19,27 @@ export interface Room {
 /** Only nodes with a limit are measured, so this may be generous. */
 const MEASURED_KEYS = 10_000
 
-/** Undefined if the node has no `maxmemory`, or doesn't say. @throws ConnectFailure */
+/** Undefined if the node has no `maxmemory`, or doesn't say: see `unknownRoom`. @throws ConnectFailure */
 export async function roomAt(node: TribNode): Promise<Room | undefined> {
-  const info = parseInfoFields(replyBytes(await node.send(['INFO', 'memory'])) ?? '')
-  const [limit, used, exempt] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) => Number(info.get(name) ?? 0)) as [number, number, number]
-  const policy = info.get('maxmemory_policy') ?? 'noeviction'
-  return limit === 0 ? undefined : { freeBytes: Math.max(0, limit - used + exempt), policy, evicts: policy !== 'noeviction' }
+  const facts = await memoryFacts(node)
+  const [limitBytes, used, exempt] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) => Number(facts?.get(name) ?? 0)) as [number, number, number]
+  const policy = facts?.get('maxmemory_policy') ?? 'noeviction'
+  return limitBytes === 0 ? undefined : { limitBytes, freeBytes: Math.max(0, limitBytes - used + exempt), policy, evicts: policy !== 'noeviction' }
+}
+
+/** A warning if this user may not ask a node how much room it has. @throws ConnectFailure */
+export async function unknownRoom(node: TribNode): Promise<string | undefined> {
+  return (await memoryFacts(node)) === undefined ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.` : undefined
+}
+
+/** By the names of INFO memory. */
+async function memoryFacts(node: TribNode): Promise<ReadonlyMap<string, string> | undefined> {
+  const info = await node.send(['INFO', 'memory'])
+  if (info.type !== 'error') return parseInfoFields(replyBytes(info) ?? '')
+  const [settings, stats] = (await node.sendAll([['CONFIG', 'GET', 'maxmemory*'], ['MEMORY', 'STATS']])).map(fieldMap)
+  const [limit, policy, used] = [settings!.get('maxmemory'), settings!.get('maxmemory-policy'), stats!.get('total.allocated')].map((value) => replyBytes(value))
+  if (limit === undefined || policy === undefined || (limit !== '0' && used === undefined)) return undefined
+  return new Map([['maxmemory', limit], ['maxmemory_policy', policy], ['used_memory', used ?? '0']])
 }
 
 /**

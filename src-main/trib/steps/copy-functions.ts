@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { librariesOf, loadLibrary, notIn } from '../function-libraries.ts'
+import type { NodePool } from '../operation/node-pool.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { CopyFunctionsStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -11,34 +12,45 @@ import type { TribNode } from '../trib-node.ts'
  */
 export const copyFunctions: StepSpec<CopyFunctionsStep> = {
   async perform(step, { nodes, onEvent }) {
-    const [source, target] = await nodes.all([step.sourceId, step.targetId])
+    const target = await nodes.get(step.targetId)
     onEvent({ kind: 'step', text: 'Getting functions from cluster' })
-    const wanted = await librariesOf(source!)
+    const wanted = await clusterLibraries(step, nodes)
     if ('unsupported' in wanted) {
       onEvent({ kind: 'step', text: `Failed retrieving Functions from the cluster, skip this step as Redis version do not support function command (error = '${wanted.unsupported}')` })
       return
     }
-    onEvent({ kind: 'step', text: `Send FUNCTION LIST to ${target!.name} to verify there is no functions in it` })
-    const present = await librariesOf(target!)
+    onEvent({ kind: 'step', text: `Send FUNCTION LIST to ${target.name} to verify there is no functions in it` })
+    const present = await librariesOf(target)
     if ('unsupported' in present) {
       if (wanted.size === 0) return
-      throw new TribRefusal('COMMAND_FAILED', [`[ERR] New node ${target!.name} has no functions (${present.unsupported}), and the cluster uses some: ${[...wanted.keys()].join(', ')}.`, '      Give it the version of the other nodes, or delete the functions (FUNCTION DELETE) if nobody calls them.'])
+      throw new TribRefusal('COMMAND_FAILED', [`[ERR] New node ${target.name} has no functions (${present.unsupported}), and the cluster uses some: ${[...wanted.keys()].join(', ')}.`, '      Give it the version of the other nodes, or delete the functions (FUNCTION DELETE) if nobody calls them.'])
     }
     // If this step is repeated after a crash, the same functions are there already.
-    if (notIn(present, wanted).length > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] New node ${target!.name} already contains functions and can not be added to the cluster. Use FUNCTION FLUSH and try again.`])
+    if (notIn(present, wanted).length > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] New node ${target.name} already contains functions and can not be added to the cluster. Use FUNCTION FLUSH and try again.`])
     const missing = notIn(wanted, present)
     if (missing.length === 0) return
-    onEvent({ kind: 'step', text: `Send FUNCTION LOAD to ${target!.name}` })
-    for (const name of missing) await load(target!, name, wanted.get(name)!)
+    onEvent({ kind: 'step', text: `Send FUNCTION LOAD to ${target.name}` })
+    for (const name of missing) await load(target, name, wanted.get(name)!)
   },
   /** Deletes what was copied, and nothing else. */
   async undo(step, { nodes }) {
-    const [source, target] = await nodes.all([step.sourceId, step.targetId])
-    const [wanted, present] = [await librariesOf(source!), await librariesOf(target!)]
+    const target = await nodes.get(step.targetId)
+    const [wanted, present] = [await clusterLibraries(step, nodes), await librariesOf(target)]
     if ('unsupported' in wanted || 'unsupported' in present) return
     const others = new Set(notIn(present, wanted))
-    for (const name of present.keys()) if (!others.has(name)) await target!.run(['FUNCTION', 'DELETE', name])
+    for (const name of present.keys()) if (!others.has(name)) await target.run(['FUNCTION', 'DELETE', name])
   },
+}
+
+/** In the midst of an upgrade the first primary may be older than functions, while others have some. */
+async function clusterLibraries({ sourceId, targetId }: CopyFunctionsStep, nodes: NodePool): ReturnType<typeof librariesOf> {
+  const first = await librariesOf(await nodes.get(sourceId))
+  if (!('unsupported' in first)) return first
+  for (const nodeId of nodes.primaryIds.filter((other) => other !== sourceId && other !== targetId)) {
+    const libraries = await librariesOf(await nodes.get(nodeId))
+    if (!('unsupported' in libraries) && libraries.size > 0) return libraries
+  }
+  return first
 }
 
 async function load(node: TribNode, name: Bytes, code: Bytes): Promise<void> {

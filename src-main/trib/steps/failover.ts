@@ -3,7 +3,7 @@ import { loadDespiteGossip } from '../cluster-view.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
-import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
+import { refuseUnfitReplica } from '../preflight/replica-sync.ts'
 import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
@@ -59,10 +59,10 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
  * @param primary undefined if there is no connection to it
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal }: Pick<StepContext, 'access' | 'onEvent' | 'signal'>): Promise<void> {
+export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal, settings }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings'>>): Promise<void> {
   const doubted = primary === undefined && (await replicaHolding(replica)) !== 'keys' ? await connectToPrimaryOf(replica, access) : undefined
   try {
-    await refuseUnsyncedReplica(replica, primary ?? doubted, { onEvent, signal, mode })
+    await refuseUnfitReplica(replica, primary ?? doubted, { onEvent, signal, mode, allowsEviction: settings?.allowsEviction === true })
   } finally {
     doubted?.close()
   }

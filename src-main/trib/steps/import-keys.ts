@@ -98,7 +98,7 @@ class ImportRun {
     this.context.meter.expect(0, keyCount)
     for await (const keys of scanKeys(this.source)) {
       this.refuseStopped()
-      await this.importBatch(keys.filter((key) => !this.copiedBefore.has(key)))
+      for (const some of this.context.meter.portions(keys.filter((key) => !this.copiedBefore.has(key)))) await this.importBatch(some)
     }
     this.refuseFailures(keyCount)
     await this.context.verification?.checkArrivals()

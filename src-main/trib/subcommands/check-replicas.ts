@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding, TribListener } from '../event.ts'
-import { LINK_ADVICE, readReplicaLink, type ReplicaLink } from '../replica-link.ts'
+import { LINK_ADVICE, readReplicaLink, skippedCommands, type ReplicaLink } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** A replica tries to connect once a second, so a link that is down for less may just be new. */
@@ -22,6 +22,8 @@ export async function reportReplicaLinks(view: ClusterView, { onEvent, isNew }: 
     if (link.state === 'syncing' && isNew !== true) onEvent({ kind: 'warning', text: link.sentence })
     if (link.state === 'down') findings.push({ code: 'REPLICA_LINK_DOWN', level: 'warning', sentence: link.sentence, details: [LINK_ADVICE] })
   }
+  const skipped = await Promise.all(view.loaded.filter(({ myself }) => myself.role === 'replica').map(({ node }) => skippedCommands(node)))
+  for (const text of skipped) if (text !== undefined) onEvent({ kind: 'warning', text })
   for (const finding of findings) onEvent({ kind: 'finding', ...finding })
   return findings
 }

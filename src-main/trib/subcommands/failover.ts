@@ -18,7 +18,7 @@ export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
     const primary = view.loaded.find((one) => one.myself.nodeId === myself.primaryId)
     if (primary === undefined && request.mode === 'plain') throw new TribRefusal('UNREACHABLE', [`[ERR] The master of ${node.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`])
     // The step checks this when its turn comes. A dry run has none, and a refusal here leaves no unfinished operation.
-    await refuseUnfitSuccessor(node, primary?.node, request.mode, { access: request, onEvent: withoutWarnings(request), signal: request.signal })
+    await refuseUnfitSuccessor(node, primary?.node, request.mode, { access: request, onEvent: withoutWarnings(request), signal: request.signal, ...(request.settings && { settings: request.settings }) })
     request.onEvent({ kind: 'step', text: `Failing over to ${node.name}` })
     const outcome = await carryOut(view, { kind: 'failover', steps: [{ do: 'failover', nodeId: myself.nodeId, mode: request.mode, primaryId: myself.primaryId }] }, request)
     if (outcome === 'done') request.onEvent({ kind: 'ok', text: `Node ${node.name} is a master now.` })

@@ -26,7 +26,7 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     const source = await findSource(request.source, access)
     if (source.sentinels !== undefined)
       onEvent({ kind: 'step', text: `The sentinels say that ${formatAddress(source)} is the primary of ${source.sentinels.name}.` })
-    await lookAtSource(source, view, request)
+    await lookAtSource(source, view, { ...request, isLive: true })
     // Refuses a server that can't tell its changes, before there is a journal.
     ;(await LiveSource.open(source, access, { onEvent, signal: request.signal })).close()
     const recordPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.copies`)

@@ -13,6 +13,7 @@ export function verifiedLines(verified: Verified): string[] {
     `${isComplete ? '[OK] Verified' : '[WARNING] Not fully verified'}: ${parts.join('; ')}.`,
     ...(verified.arrived === undefined ? [] : [arrivedLine(verified.arrived)]),
     ...goneLines(verified),
+    ...verified.divergedReplicas.map((name) => `     Replica ${name} has failed to run commands of its master, and may lack keys. Its log says why.`),
     ...(writtenOffCount === 0 ? [] : [`     This leaves out ${counted(writtenOffCount, 'key')} that an earlier verification found missing.`]),
   ]
 }

@@ -43,6 +43,8 @@ export interface Reading {
 }
 
 const words = (text: string): readonly string[] => text.split(' ')
+const DELETES = words('del unlink')
+const FLUSHES = words('flushall flushdb sflush swapdb')
 const REMOVALS = words('getdel delex delifeq rename renamenx move lpop rpop blpop brpop lmpop blmpop lmove blmove rpoplpush brpoplpush lrem ltrim spop srem smove hdel hgetdel '
   + 'zrem zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zremrangebyrank zremrangebyscore zremrangebylex vrem ardel ardelrange json.del json.forget')
 const RARE_REMOVALS = words('expire pexpire expireat pexpireat getex hexpire hpexpire hexpireat hpexpireat hgetex hsetex sort bitop sinterstore sunionstore sdiffstore '
@@ -72,7 +74,7 @@ export function readingOf(infoText: string, atMs: number): Reading {
     slotSyncs: calls(['cluster|syncslots']),
     overwrites: calls(OVERWRITES),
     restores: calls(['restore']),
-    flushes: calls(['flushall', 'flushdb', 'sflush', 'swapdb']),
+    flushes: calls(FLUSHES),
     libraryRemovals: calls(['function|delete', 'function|flush']),
     duplicates: sum(['cmdstat_restore-asking'], /failed_calls=(\d+)/),
     streamErrors: numbers('unexpected_error_replies'),

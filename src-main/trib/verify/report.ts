@@ -14,8 +14,10 @@ export function verifiedOf({ before, after, found, activity: nodes }: Evidence, 
   const names = new Map([...before.nodes, ...after.nodes].map(({ nodeId, name }) => [nodeId, name]))
   const countAt = ({ nodes: all }: Evidence['before'], nodeId: string): number => all.find((node) => node.nodeId === nodeId)?.keyCount ?? 0
   const { expired, evicted, removals, deletes } = verdict.activity
+  const divergedReplicas = nodes.filter(({ since, last }) => !last.isPrimary && since.streamErrors > 0).map(({ name }) => name)
   return {
-    isComplete: verdict.outcome === 'verified' && writtenOffCount === 0,
+    isComplete: verdict.outcome === 'verified' && writtenOffCount === 0 && divergedReplicas.length === 0,
+    divergedReplicas,
     keysBefore: keyCountOf(before),
     keysAfter: keyCountOf(after),
     slotCount: before.counts.length,

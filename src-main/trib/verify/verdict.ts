@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { SampledKey } from '../key-sample.ts'
 import type { Activity } from './activity.ts'
-import { totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
+import { countedTwice, totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** All that a verdict rests on. */
@@ -116,9 +116,10 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
 /** How many keys clients may have removed beyond one for each command. */
 function doubtOf(shortfalls: readonly number[], nodes: readonly NodeActivity[], { deletes, rareRemovals }: Activity): number {
   const primaries = nodes.filter(({ wasPrimary }) => wasPrimary)
-  const emptiedSlots = deletes + sumOf(primaries.map(({ unsureDeletes }) => unsureDeletes))
+  const twice = countedTwice(nodes)
+  const emptiedSlots = deletes + twice.deletes + sumOf(primaries.map(({ unsureDeletes }) => unsureDeletes))
   const inLargest = sumOf([...shortfalls].sort((a, b) => b - a).slice(0, emptiedSlots))
-  return inLargest + rareRemovals + sumOf(primaries.map(({ unseenRemovals, last }) => unseenRemovals + last.volatileHashes))
+  return inLargest + rareRemovals + twice.removals + sumOf(primaries.map(({ unseenRemovals, last }) => unseenRemovals + last.volatileHashes))
 }
 
 /**

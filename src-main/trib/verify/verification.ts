@@ -65,6 +65,10 @@ class Verification implements OperationVerification {
   private arrivals: Arrivals | undefined
   private arrived: Arrived | undefined
   private writtenOffCount = 0
+  /** By node id: the evictions for which the operation was stopped. */
+  private readonly evictedCounts = new Map<string, number>()
+  /** The comparison that had failed when the user went on. */
+  private givenUp: { readonly comparison: Comparison; readonly count: number } | undefined
   private failure: { readonly count: number; readonly refusal: TribRefusal } | undefined
   /** What a node had evicted when this process began. Clients may have caused that while the operation was interrupted. */
   private evictedEarlier: Comparison['activity'] = {}
@@ -150,6 +154,8 @@ class Verification implements OperationVerification {
     for (const targetId of this.movedSlots.keys()) this.refuseEviction(targetId)
     this.refuseLoss(compared)
     for (const slot of this.firstBatches.keys()) this.dropFirstBatch(slot)
+    // A rollback may have brought them back.
+    if (this.givenUp !== undefined && countOf((await this.givenUp.comparison.compareAll()).verdict) === 0) this.writtenOffCount -= this.givenUp.count
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return this.arrived === undefined ? verified : { ...verified, isComplete: verified.isComplete && this.arrived.isComplete, arrived: this.arrived }
   }
@@ -165,7 +171,8 @@ class Verification implements OperationVerification {
     const { evidence, verdict } = await this.comparison.compareAll()
     if (verdict.outcome !== 'failed') return
     if (!this.request.acceptsMissingKeys) throw new TribRefusal('KEYS_MISSING', [...failureLines(evidence, verdict), `      Bring them back first, or go on without them: slotscope trib resume ${this.request.operationId} --accept-missing-keys`], this.request.operationId)
-    this.writtenOffCount += countOf(verdict)
+    this.givenUp = { comparison: this.comparison, count: countOf(verdict) }
+    this.writtenOffCount += this.givenUp.count
     this.comparison = await Comparison.begin(this.scope, this.context)
   }
 
@@ -185,6 +192,7 @@ class Verification implements OperationVerification {
     const now = this.comparison.activity[targetId]
     const count = (now?.since.evicted ?? 0) - (this.evictedEarlier[targetId]?.since.evicted ?? 0)
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
+    this.evictedCounts.set(targetId, count)
     throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
   }
 
@@ -195,7 +203,8 @@ class Verification implements OperationVerification {
 
   private save(isAtRest: boolean): void {
     const { before, activity } = this.comparison
-    saveBaseline(pathOf(this.request, 'json'), { version: 1, snapshot: before, activity, isAtRest, failedCount: this.failure?.count, writtenOffCount: this.writtenOffCount })
+    const writtenOffCount = [...this.evictedCounts.values()].reduce((sum, count) => sum + count, this.writtenOffCount)
+    saveBaseline(pathOf(this.request, 'json'), { version: 1, snapshot: before, activity, isAtRest, failedCount: this.failure?.count, writtenOffCount })
   }
 }
 

@@ -14,6 +14,11 @@
     <ul>
       <li>{text.counts(verified.keysBefore, verified.keysAfter, verified.slotCount)}</li>
       {#if verified.sampleCount > 0}<li>{text.sample(verified.sampleCount, verified.types.join(', '))}</li>{/if}
+      {#if verified.arrived}
+        {@const { keyCount, sampleCount, absentCount } = verified.arrived}
+        <li>{text.arrived(keyCount, sampleCount)} {absentCount === 0 ? '' : text.absent(absentCount)}</li>
+      {/if}
+      {#each verified.divergedReplicas as name (name)}<li>{text.diverged(name)}</li>{/each}
       {#if verified.libraryCount}<li>{text.libraries(verified.libraryCount)}</li>{/if}
       {#if verified.fewerCount > 0}
         <li>{text.gone(verified.fewerCount)} {verified.meanwhile === undefined ? text.noCounters : text.counters(verified.meanwhile.expired, verified.meanwhile.evicted, verified.meanwhile.deletingCommands)}</li>

@@ -1,10 +1,14 @@
-import { describe, expect, it } from 'vitest'
+import { Redis } from 'ioredis'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { slotscope } from '../../support/program.ts'
+import { startNodes, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
-import type { TribCluster } from '../trib-cluster.ts'
+import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
 import { leaveStrays, namesIn, operationIn, sizesOf, slotsAt, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { ROUNDS } from './rounds.ts'
 
+const LOGIN = ['--user', 'limited', '-a', 'secret']
 const WHAT = 'what trib asks before it moves keys'
 const reshard = (cluster: TribCluster, slots: number, ...more: string[]) => ['reshard', cluster.address(0), '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', String(slots), '--yes', ...more]
 
@@ -58,7 +62,9 @@ describe.skipIf((['redis-6.2', 'redis-7.4', 'redis-8.6', 'redis-8.8'] as const).
     await source.call('function', 'load', library)
     const drain = () => cluster.trib('del-node', cluster.address(1), cluster.ids[0]!, '--drain', '--yes')
     expect([await drain(), await slotsAt(source)]).toMatchObject([{ code: 1, stderr: expect.stringContaining('would lose function libraries') }, '0-5460'])
-    await target.call('function', 'load', library)
+    await target.call('function', 'load', library.replace('return 1', 'return 2'))
+    expect((await drain()).code).toBe(1)
+    await target.call('function', 'load', 'replace', library)
     expect(await drain()).toMatchObject({ code: 0, stdout: expect.stringContaining('1 function library') })
   })
 
@@ -94,5 +100,86 @@ describe.skipIf((['redis-6.2', 'redis-7.4', 'redis-8.6', 'redis-8.8'] as const).
     }
     const { code, stdout, stderr } = await cluster.trib(...reshard(cluster, 4000, '--allow-eviction'))
     expect([code, stdout.split('\n').slice(-3).join('\n')], stderr).toEqual([0, expect.stringMatching(/[1-9]\d+ evicted/)])
+  })
+})
+
+async function limitUser(cluster: TribCluster, ...rules: string[]): Promise<void> {
+  for (const node of cluster.nodes) await node.call('acl', 'setuser', 'limited', 'reset', 'on', '>secret', '~*', '&*', '+@all', ...rules)
+}
+
+async function leaveRoom(node: TestNode, freeBytes: number, policy: string): Promise<void> {
+  await node.call('config', 'set', 'maxmemory', Number(/used_memory:(\d+)/.exec(await node.text('info', 'memory'))![1]) + freeBytes, 'maxmemory-policy', policy)
+}
+
+describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).some((kind) => isKindMissing(kind, WHAT)))('what trib cannot see, or estimate', () => {
+  it('a database that the user may not select stops a move', async () => {
+    const cluster = await TribCluster.start('valkey-9', { primaries: 3, extra: ['--cluster-databases', '4'] })
+    const third = new Redis({ port: cluster.nodes[0]!.port, host: '127.0.0.1', db: 3 })
+    onTestFinished(() => cluster.stop().finally(() => third.disconnect()))
+    await third.set('{b}1', 'value')
+    for (const rules of [['resetdbs', 'db=0', '-config'], ['resetdbs', 'db=0,3', '-info'], ['-select', '-config', '-info']]) {
+      await limitUser(cluster, ...rules)
+      const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes', ...LOGIN)
+      expect([await third.get('{b}1'), code, stderr]).toEqual(['value', 1, expect.stringContaining('may not select')])
+    }
+  })
+
+  it('room is found out without INFO', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await Promise.all([writeMixed(source, namesIn(1000, 2000), 'v'.repeat(2000)), limitUser(cluster, '-info')])
+    await leaveRoom(target, 1_000_000, 'noeviction')
+    expect([await cluster.trib(...reshard(cluster, 1000, ...LOGIN)), await sizesOf(target)]).toMatchObject([{ code: 1, stderr: expect.stringContaining('left under maxmemory') }, [0]])
+  })
+
+  it('keys that grow at an evicting node stop a move and an import before it evicts', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    const [outside] = (await startNodes('redis-8.8', 1, ['--save', ''])) as [TestNode]
+    onTestFinished(() => outside.stop())
+    const fields = Array.from({ length: 600 }, (_, i) => [`f${i}`, i]).flat()
+    for (const [node, tag] of [[source, 'b'], [outside, 'c']] as const) {
+      await node.call('config', 'set', 'hash-max-listpack-entries', 1000)
+      await Promise.all(Array.from({ length: 300 }, (_, i) => node.call('hset', `{${tag}}${i}`, ...fields)))
+    }
+    for (const args of [['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300'], ['import', cluster.address(0), '--from', `127.0.0.1:${outside.port}`]]) {
+      await leaveRoom(target, 3_000_000, 'allkeys-lru')
+      const { code, stderr } = await cluster.trib(...args, '--yes')
+      expect([(await sizesOf(source, target, outside)).reduce((sum, size) => sum + size), code, stderr]).toEqual([600, 1, expect.stringContaining('would evict keys')])
+      await target.call('config', 'set', 'maxmemory', 0)
+      expect(await cluster.trib('resume', operationIn(stderr))).toMatchObject({ code: 0, stdout: expect.stringContaining('[OK] Verified') })
+    }
+  })
+
+  it('a replica takes over only with room for its primary’s keys, and with all of them', async () => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, spare: 1 })
+    onTestFinished(() => cluster.stop())
+    const [primary, , , replica] = cluster.nodes as [TestNode, TestNode, TestNode, TestNode]
+    await writeMixed(primary, namesIn(1000, 2000), 'v'.repeat(1000))
+    await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!)
+    const failOver = () => cluster.trib('failover', cluster.address(3), '--yes')
+    await leaveRoom(replica, -1_000_000, 'allkeys-lru')
+    expect(await failOver()).toMatchObject({ code: 1, stderr: expect.stringContaining('holds more than its maxmemory') })
+    await replica.call('config', 'set', 'maxmemory', 0)
+    // These keys never reach the replica.
+    await primary.call('debug', 'populate', 50, '{b}')
+    expect(await failOver()).toMatchObject({ code: 1, stderr: expect.stringMatching(/lacks at least \d+ key/) })
+    expect([await slotsAt(primary), await sizesOf(primary)]).toEqual(['0-5460', [2050]])
+  })
+
+  it('a target whose replica cannot load the keys is refused', async () => {
+    const { cluster, source, target } = await threePrimaries(['redis-8.8', 'redis-8.8', 'redis-8.8', 'redis-8.6'], 1)
+    const replica = cluster.nodes[3]!
+    await writeMixed(source, namesIn(1000, 200))
+    await replica.call('cluster', 'meet', '127.0.0.1', target.port)
+    await until('it is a replica', () => replica.call('cluster', 'replicate', cluster.ids[1]!).then(() => true, () => false))
+    for (const node of cluster.nodes) await until('all know each other', async () => /^(?:.* connected.*\n){4}$/.test(await node.text('cluster', 'nodes')) && (await node.text('cluster', 'nodes')).includes('slave'))
+    expect([await cluster.trib(...reshard(cluster, 1000)), await sizesOf(target)]).toMatchObject([{ code: 1, stderr: expect.stringContaining(`Replica ${cluster.address(3)} cannot load keys`) }, [0]])
+  })
+
+  it('functions that clash make keys move one by one', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await writeMixed(source, namesIn(100, 200))
+    for (const [node, name] of [[source, 'a'], [target, 'b']] as const) await node.call('function', 'load', `#!lua name=${name}\nredis.register_function("f", function() return 1 end)`)
+    const { code, stdout } = await cluster.trib(...reshard(cluster, 100))
+    expect([code, stdout.includes('as a whole'), await sizesOf(target)]).toEqual([0, false, [200]])
   })
 })

@@ -11,7 +11,7 @@ import { ROUNDS } from './rounds.ts'
 
 /* trib runs in this process, without its preflight, so that real servers really lose keys. */
 vi.mock('../../../src-main/trib/preflight/moves.ts', () => ({ preflightMoves: async () => ({ keyByKey: new Map(), warnings: [] }) }))
-vi.mock('../../../src-main/trib/preflight/replica-sync.ts', () => ({ refuseUnsyncedReplica: async () => undefined }))
+vi.mock('../../../src-main/trib/preflight/replica-sync.ts', () => ({ refuseUnsyncedReplica: async () => undefined, refuseUnfitReplica: async () => undefined }))
 vi.mock('../../../src-main/trib/preflight/hidden-keys.ts', () => ({ countHiddenKeys: async () => 0 }))
 
 const WHAT = 'the verification of trib'

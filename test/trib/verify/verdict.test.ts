@@ -96,3 +96,9 @@ it('a node that has left the cluster may drop a library that another has', () =>
   const nodes = [{ ...before.nodes[0]!, servesSlots: false, libraries: [] }, { ...before.nodes[0]!, nodeId: 'b' }]
   expect([nodes, nodes.slice(0, 1)].map((left) => outcomeOf({ before, after: { ...before, nodes: left } }))).toEqual(['verified', 'failed'])
 })
+
+it('evictions after a failover do not count again as the old primary’s deletions', () => {
+  const [old] = counted('role:slave cmdstat_del:calls=3')
+  const [promoted] = counted('evicted_keys:3', { earlier: 'role:slave' })
+  expect([3, 6].map((count) => outcomeOf({ after: snapshot({ [SLOT]: 100 - count, 7: 100 }), activity: [old!, promoted!] }))).toEqual(['verified', 'failed'])
+})

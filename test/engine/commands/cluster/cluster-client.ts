@@ -58,7 +58,7 @@ export class ClusterClient {
 
   /** Sends one command and answers the raw reply. */
   call(...args: string[]): string {
-    const context = { client: this.client, reply: this.reply, db: this.db, nowMs: Date.now(), node: { cluster: this.cluster } }
+    const context = { client: this.client, reply: this.reply, db: this.db, nowMs: Date.now(), node: { cluster: this.cluster, config: new Map([['atomic-slot-migration', 'none']]), slotMigrations: { pending: () => [] } } }
     try {
       this.#table.lookup(args).spec.run?.(context as unknown as CommandContext, args)
     } catch (error) {
