@@ -206,8 +206,11 @@ describe('a target that takes no keys', () => {
     await ledger.fill(cluster.nodes[0]!, { slots: 1, keysPerSlot: 26_000 })
     const tag = tagsOf(1)[0]!
     const before = Number(/used_memory:(\d+)/.exec(await cluster.nodes[1]!.text('info', 'memory'))![1])
+    const moving = cluster.trib('reshard', cluster.address(0), '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', '1', '--yes', '--migration', 'keys', '--throttle', '8000')
+    // A limit that is there from the start is found by the preflight.
+    await until('the first keys have come', async () => Number(await cluster!.nodes[1]!.text('dbsize')) > 0, 60_000)
     await cluster.nodes[1]!.call('config', 'set', 'maxmemory', before + 1_500_000)
-    const failed = await cluster.trib('reshard', cluster.address(0), '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', '1', '--yes', '--migration', 'keys')
+    const failed = await moving
     expect(failed.code, failed.stdout).toBe(1)
     expect(Number(await cluster.nodes[1]!.text('dbsize'))).toBeGreaterThan(0)
     const operation = /rollback (\S+)/.exec(failed.stdout + failed.stderr)![1]!
