@@ -62,6 +62,11 @@ export function blockOf(one: LoadedNode, view: ClusterView): NodeBlock {
   }
 }
 
+export function replicasOf(primary: TribNode, members: readonly Pick<LoadedNode, 'node' | 'myself'>[]): TribNode[] {
+  const primaryId = members.find(({ node }) => node === primary)?.myself.nodeId
+  return members.filter(({ myself }) => primaryId !== undefined && myself.primaryId === primaryId).map(({ node }) => node)
+}
+
 async function loadSeed(seed: NodeAddress, access: TribAccess): Promise<LoadedNode> {
   let node: TribNode | undefined
   try {

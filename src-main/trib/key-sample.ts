@@ -2,7 +2,7 @@ import type { Bytes } from '../engine/bytes.ts'
 import { keySlot } from '../engine/key-slot.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
 import { inEachDatabase } from './databases.ts'
-import { countSelected, keysInSlots, PATIENT_MS } from './mover/slot-commands.ts'
+import { countSelected, keysInSlots, sendInPortions } from './mover/slot-commands.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** A key as a node showed it. */
@@ -53,7 +53,7 @@ function sharesOf(counts: readonly number[], most: number): number[] {
 export async function lookAtKeys(node: TribNode, keys: readonly Bytes[], importedSlots: ReadonlySet<number> = new Set()): Promise<(SampledKey | undefined)[]> {
   if (keys.length === 0) return []
   const questions = keys.flatMap((key) => [['TYPE', key], ['PTTL', key]].flatMap((question) => (importedSlots.has(keySlot(key)) ? [['ASKING'], question] : [question])))
-  const replies = (await node.sendAll(questions, PATIENT_MS)).filter((_, i) => questions[i]![0] !== 'ASKING')
+  const replies = (await sendInPortions(node, questions)).filter((_, i) => questions[i]![0] !== 'ASKING')
   const nowMs = Date.now()
   return keys.map((key, i) => {
     const [type, ttl] = [replies[2 * i]!, replies[2 * i + 1]!]

@@ -3,11 +3,11 @@ import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { replyItems, type RespValue } from '../engine/resp/reply-value.ts'
 import type { ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
 import { databaseSizes, inEachDatabase } from './databases.ts'
-import { infoOf } from './import/live/info-of.ts'
-import { PATIENT_MS, textOrRefuse } from './mover/slot-commands.ts'
+import { PATIENT_MS, sendInPortions, textOrRefuse } from './mover/slot-commands.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { waitFor } from './operation/wait-joined.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
+import { roomAt, unknownRoom } from './preflight/room.ts'
 import type { NodeView, TribNode } from './trib-node.ts'
 
 /** The keys of one node, in all its databases. */
@@ -100,9 +100,8 @@ async function readDatabase(node: TribNode, served: readonly number[]): Promise<
 
 /** Queued commands count as used memory, and a full node would evict keys for them. */
 async function hasRoomForTransaction(node: TribNode): Promise<boolean> {
-  const memory = await infoOf(node, 'memory')
-  const limitBytes = Number(memory.get('maxmemory') ?? 0)
-  return limitBytes === 0 || limitBytes - Number(memory.get('used_memory')) > TRANSACTION_BYTES
+  const room = await roomAt(node)
+  return room === undefined ? (await unknownRoom(node)) === undefined : room.freeBytes > TRANSACTION_BYTES
 }
 
 interface Look {
@@ -115,7 +114,7 @@ async function look(node: TribNode, slots: readonly number[], isAtomic: boolean)
   const exact = isAtomic ? await inTransaction(node, [['DBSIZE'], ...counting]) : undefined
   if (exact !== undefined) return { keys: keysOf(node, slots, exact.slice(1), Number(textOrRefuse(exact[0]!, node, 'DBSIZE'))), isExact: true }
   const before = await totalOf(node)
-  const replies = await node.sendAll(counting, PATIENT_MS)
+  const replies = await sendInPortions(node, counting)
   return { keys: keysOf(node, slots, replies, Math.min(before, await totalOf(node))), isExact: false }
 }
 

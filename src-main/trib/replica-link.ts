@@ -6,6 +6,7 @@ import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'
 import { countKeys } from './mover/slot-commands.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import type { TribNode } from './trib-node.ts'
+import { readActivity } from './verify/activity.ts'
 
 /** Whether a replica holds its primary's data. syncing: not yet, but a full sync is under way or about to start. down: no sync is in sight. */
 export type ReplicaLink = { readonly state: 'synced' } | { readonly state: 'syncing' | 'down'; readonly sentence: string }
@@ -77,6 +78,6 @@ export async function replicaHolding(replica: TribNode): Promise<'keys' | 'nothi
 
 /** Says so if a replica has failed to run commands of its primary since its start. @throws ConnectFailure */
 export async function skippedCommands(replica: TribNode): Promise<string | undefined> {
-  const count = Number((await infoOf(replica, 'stats')).get('unexpected_error_replies') ?? 0)
+  const count = (await readActivity(replica))?.activity.streamErrors ?? 0
   return count === 0 ? undefined : `Replica ${replica.name} has failed to run ${count} command(s) of its master, and may not hold all its data.`
 }

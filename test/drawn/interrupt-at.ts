@@ -12,7 +12,7 @@ const limit = Number(process.env['INTERRUPT_AFTER'] ?? 0)
 const kind = process.env['INTERRUPT_KIND'] ?? ''
 const file = process.env['INTERRUPT_FILE'] ?? ''
 const MARK = 'slotscope-trib:'
-const UNCOUNTED = /\b(COUNTKEYSINSLOT|GETKEYSINSLOT|SETNAME)\b/
+const UNCOUNTED = /\b(COUNTKEYSINSLOT|GETKEYSINSLOT|SETNAME|TYPE|PTTL|MEMORY)\b/
 const LONGEST_WAIT_MS = 10_000
 const write = Socket.prototype.write as (this: Socket, ...args: unknown[]) => boolean
 let isAtWork = false

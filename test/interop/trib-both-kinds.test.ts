@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { slotscope } from '../support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../support/redis-nodes.ts'
 import { isKindMissing, REAL_KINDS, type ServerKind } from '../support/server-kinds.ts'
+import { until } from '../support/until.ts'
 
 const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS.filter((kind) => !isKindMissing(kind, 'trib on real servers beside embedded ones'))]
 
@@ -48,6 +49,8 @@ describe('trib on six nodes of each kind', () => {
   })
 
   it('checks with the same words', async () => {
+    // Until then, check says that they lack their primaries' data.
+    for (const own of nodes.values()) await until('the replicas are online', async () => (await Promise.all(own.map((node) => node.text('info', 'replication')))).join().match(/state=online|master_link_status:up/g)?.length === 6)
     const [ours, ...others] = await onEach('check', (addresses) => addresses.slice(0, 1))
     expect(ours!.code).toBe(0)
     for (const real of others) expect(sorted(real)).toEqual(sorted(ours!))

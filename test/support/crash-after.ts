@@ -9,12 +9,14 @@ const limit = Number(process.env['CRASH_AFTER'] ?? 0)
 const countFile = process.env['CRASH_COUNT_FILE']
 const skipped = process.env['CRASH_SKIP'] ?? ''
 const write = Socket.prototype.write as (this: Socket, ...args: unknown[]) => boolean
+/** The preflight and the verification ask these by the thousand. A crash after one leaves what a crash before it leaves. */
+const SURVEYING = /^\*\d+\r\n\$\d+\r\n(?:TYPE|PTTL|INFO|DBSIZE|MODULE|FUNCTION\r\n\$4\r\nLIST|CLUSTER\r\n\$15\r\nCOUNTKEYSINSLOT)\r\n/
 let sent = 0
 
 function countedWrite(this: Socket, ...args: unknown[]): boolean {
   const written = write.apply(this, args)
   if (typeof args[0] !== 'string' || !/^\*\d+\r\n\$/.test(args[0])) return written
-  if (skipped !== '' && args[0].includes(skipped)) return written
+  if (SURVEYING.test(args[0]) || (skipped !== '' && args[0].includes(skipped))) return written
   sent++
   if (sent === limit) killNow(this)
   return written

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
-import type { LoadedNode } from '../cluster-view.ts'
+import { replicasOf, type LoadedNode } from '../cluster-view.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -10,10 +10,12 @@ import type { TribNode } from '../trib-node.ts'
 /** The connections to the primaries that serve slots, for sending each key to its owner. */
 export class KeyOwners {
   readonly nodes: readonly TribNode[]
+  private readonly loaded: readonly Pick<LoadedNode, 'node' | 'myself'>[]
   private readonly bySlot = new Map<number, TribNode>()
 
   constructor(loaded: readonly Pick<LoadedNode, 'node' | 'myself'>[]) {
     for (const { node, myself } of loaded) if (myself.role !== 'replica') for (const slot of slotsOf(myself.slotRanges)) this.bySlot.set(slot, node)
+    this.loaded = loaded
     this.nodes = [...new Set(this.bySlot.values())]
   }
 
@@ -21,6 +23,10 @@ export class KeyOwners {
   static async of(context: Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>): Promise<KeyOwners> {
     const nodes = await context.nodes.all((await SlotOwners.of(context)).nodeIds)
     return new KeyOwners(await Promise.all(nodes.map(async (node) => ({ node, ...(await node.view()) }))))
+  }
+
+  replicasOf(owner: TribNode): TribNode[] {
+    return replicasOf(owner, this.loaded)
   }
 
   /** @throws TribRefusal when nobody serves the slot of a key */

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { leastMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
@@ -45,7 +46,7 @@ export class KeyRestorer {
       onEvent({ kind: 'step', text: `Restoring keys from ${file.name}` })
       for await (const { database, keys: batch } of batchesOf(folder, file)) {
         for (const keys of meter?.portions(batch) ?? [batch]) {
-          await meter?.admit(keys.length, signal)
+          await meter?.admit(keys.length, signal, async () => keys.map(({ key, dump }) => key.length + leastMemoryBytes(dump)))
           if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
           await this.take(keys, database)
           meter?.keysMoved(keys.length)

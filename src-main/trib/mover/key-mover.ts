@@ -7,6 +7,7 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { dropCopies } from '../safe-deletion.ts'
 import { BatchSize } from './batch-size.ts'
+import { keySizes } from './big-keys.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { migrateCommand } from './migrate-command.ts'
 import { isGraceOver } from './stopping.ts'
@@ -54,7 +55,7 @@ export class KeyMover {
     for (const turn of this.turns(keysBySlot)) {
       if (isGraceOver(signal)) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.', '      Their slot stays open until you resume or roll back.'])
       const keyCount = turn.reduce((sum, batch) => sum + batch.length, 0)
-      await meter.admit(keyCount, signal)
+      await meter.admit(keyCount, signal, () => keySizes(this.ends.source, turn.flat()))
       const startedAt = performance.now()
       await this.migrate(turn)
       this.batch.learn(keyCount, performance.now() - startedAt)

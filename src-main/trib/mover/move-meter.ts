@@ -13,7 +13,7 @@ export interface Throttle {
 export interface Brake {
   readonly mostKeysAtOnce: number
   /** @throws TribRefusal if this many keys must not be sent */
-  admit(keyCount: number): Promise<void>
+  admit(keyCount: number, sizesBytes: readonly number[]): Promise<void>
 }
 
 /** Counts what all pairs of nodes move together, reports progress once a second, and slows them down to the throttle. */
@@ -48,9 +48,9 @@ export class MoveMeter {
     return this.throttle.keysPerSecond
   }
 
-  /** A meter that begins at 0, with the same throttle. */
+  /** A meter that begins at 0, with the same throttle and brake. */
   again(): MoveMeter {
-    return new MoveMeter(this.onEvent, this.throttle)
+    return Object.assign(new MoveMeter(this.onEvent, this.throttle), { brake: this.brake })
   }
 
   /** Work that will be passed to `expect` later. With it, the totals are right from the beginning. */
@@ -66,8 +66,11 @@ export class MoveMeter {
     this.keyCount += keys
   }
 
-  /** Waits until the throttle lets this many keys go, or until the signal stops the work. */
-  async admit(keys: number, signal?: AbortSignal): Promise<void> {
+  /**
+   * Waits until the throttle lets this many keys go, or until the signal stops the work.
+   * @param measure finds the keys' sizes in bytes, if a brake needs them
+   */
+  async admit(keys: number, signal?: AbortSignal, measure?: () => Promise<readonly number[]>): Promise<void> {
     let before = this.queuedKeys()
     this.queue = { keys: this.throttle.keysPerSecond === undefined ? 0 : before + keys, atMs: performance.now() }
     while (before > 0 && signal?.aborted !== true) {
@@ -78,7 +81,7 @@ export class MoveMeter {
       await delay(Math.min(LONGEST_WAIT_MS, Math.ceil((before * 1000) / keysPerSecond)))
       before -= ((performance.now() - since) * keysPerSecond) / 1000
     }
-    await this.brake?.admit(keys)
+    await this.brake?.admit(keys, (await measure?.()) ?? [])
   }
 
   /** Cuts a batch into as many as the brake wants. Each is cut only when the one before has been sent. */

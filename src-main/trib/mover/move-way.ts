@@ -24,8 +24,8 @@ export interface ChosenWay {
 export async function chooseWay(move: SlotMove, source: TribNode, target: TribNode, settings: MoveSettings, keyByKey?: ReadonlyMap<number, string>): Promise<ChosenWay> {
   await refuseMissingDatabases(source, target)
   const byKeys = (why: string): ChosenWay => ({ way: 'keys', why })
-  if (settings.migration === 'keys') return byKeys('Moving key by key was asked for (--migration keys).')
-  if (settings.batchKeys !== undefined || settings.keysPerSecond !== undefined) return byKeys('Limits for single keys were asked for (--throttle, --pipeline).')
+  const asked = whyAskedForKeys(settings)
+  if (asked !== undefined) return byKeys(asked)
   const dialect = await commonDialect(source, target)
   if (dialect === undefined) return byKeys('The nodes do not both offer atomic slot migration (Valkey 9, Redis 8.4).')
   // Valkey 9.1 sends writes that come after its snapshot without naming their database, so they end up in another one.
@@ -40,4 +40,10 @@ export async function chooseWay(move: SlotMove, source: TribNode, target: TribNo
   const obstacle = move.slots.map((slot) => keyByKey?.get(slot)).find((why) => why !== undefined)
   if (obstacle !== undefined) return byKeys(obstacle)
   return { way: dialect, why: '' }
+}
+
+/** Undefined if the user's settings let slots move as a whole. */
+export function whyAskedForKeys({ migration, batchKeys, keysPerSecond }: MoveSettings): string | undefined {
+  if (migration === 'keys') return 'Moving key by key was asked for (--migration keys).'
+  return batchKeys !== undefined || keysPerSecond !== undefined ? 'Limits for single keys were asked for (--throttle, --pipeline).' : undefined
 }

@@ -105,6 +105,16 @@ export async function keysInSlots(node: TribNode, slots: readonly number[], limi
   })
 }
 
+/** What a server reads at once. More would make its buffers grow, and a node that is full evicts keys for them. */
+const PORTION_COMMANDS = 300
+
+/** For thousands of small questions. @throws ConnectFailure */
+export async function sendInPortions(node: TribNode, commands: readonly (readonly Bytes[])[]): Promise<RespValue[]> {
+  const replies: RespValue[] = []
+  for (let at = 0; at < commands.length; at += PORTION_COMMANDS) replies.push(...(await node.sendAll(commands.slice(at, at + PORTION_COMMANDS), PATIENT_MS)))
+  return replies
+}
+
 /** The text of a reply. @throws TribRefusal when it is an error */
 export function textOrRefuse(reply: RespValue, node: TribNode, command: string): Bytes {
   if (reply.type === 'error') throw commandFailed(node, command, reply)

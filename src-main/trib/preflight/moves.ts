@@ -1,3 +1,4 @@
+import { refuseMissingDatabases } from '../databases.ts'
 import { librariesIfListed, notIn } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -9,7 +10,7 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
-import { modulesLacking, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
+import { areAlike, modulesLacking, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
@@ -20,8 +21,6 @@ export interface ComingMove {
   readonly slots: readonly number[]
   /** It joins as part of the same plan, and gets the cluster's functions then. */
   readonly isNewcomer?: boolean | undefined
-  /** An earlier process began to move slots to this target, and its import may still be running. */
-  readonly isBegun?: boolean | undefined
 }
 
 /** What the preflight found that is no reason to refuse. */
@@ -50,7 +49,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     take(own, await checkRoom(target, own, settings))
     take(own, await checkTotal(target, own))
   }
-  for (const [source, own] of Map.groupBy(moves, (move) => move.source)) await refuseLosingLibraries(source, own)
+  for (const [source, own] of Map.groupBy(moves, (move) => move.source)) take(own, await checkLastSlot(source, own))
   return { keyByKey, warnings: [...warnings] }
 }
 
@@ -88,11 +87,6 @@ async function checkWayBack({ source, target }: ComingMove): Promise<Finding> {
   return { warning: `This move cannot be rolled back: ${source.name} cannot load keys from ${target.name}, which is newer.` }
 }
 
-async function areAlike(source: TribNode, target: TribNode): Promise<boolean> {
-  const [own, other] = await Promise.all([serverFacts(source), serverFacts(target)])
-  return own.release !== undefined && own.release === other.release
-}
-
 /** An atomic migration of Redis loads the source's libraries at the target. That replaces those of the same name, or fails if functions clash. */
 async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promise<Finding> {
   if (isNewcomer === true) return {}
@@ -106,6 +100,7 @@ async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promi
 /** A replica skips a key that it can't load, and stays connected. The next failover would lose it. */
 async function checkReplicas({ source, target, slots, targetReplicas }: ComingMove): Promise<Finding> {
   for (const replica of targetReplicas) {
+    await refuseMissingDatabases(source, replica)
     if ((await areAlike(replica, source)) || (await areAlike(replica, target))) continue
     const counts = countsBySlot(slots, await countKeys(source, slots))
     if (counts.size > 0) await refuseUnreadableAtReplica(replica, await payloadsOf(source, counts), source.name)
@@ -114,13 +109,14 @@ async function checkReplicas({ source, target, slots, targetReplicas }: ComingMo
 }
 
 /** A primary that gives away its last slot becomes a replica, and drops its own libraries. */
-async function refuseLosingLibraries(source: TribNode, moves: readonly ComingMove[]): Promise<void> {
+async function checkLastSlot(source: TribNode, moves: readonly ComingMove[]): Promise<Finding> {
   const leaving = new Set(moves.flatMap(({ slots }) => slots))
   const owned = slotsOf((await source.view()).myself.slotRanges)
-  if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return
+  if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return {}
   const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
-  const only = [...(own ?? [])].filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code)).map(([name]) => name)
-  if (only.length === 0) return
+  if (own === undefined) return { warning: `This user may not list function libraries. Any that only ${source.name} has are lost with its last slot.` }
+  const only = [...own].filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code)).map(([name]) => name)
+  if (only.length === 0) return {}
   throw new TribRefusal('TARGET_REFUSES', [
     `[ERR] Node ${source.name} would lose function libraries with its last slot that none of the receiving nodes has: ${only.map(keyText).join(', ')}.`,
     '      Load the same code there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
@@ -143,9 +139,7 @@ async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allow
 async function checkTotal(target: TribNode, moves: readonly ComingMove[]): Promise<Finding> {
   const dialects = await Promise.all(moves.map(({ source }) => commonDialect(source, target)))
   if (dialects.every((dialect) => dialect === undefined)) return {}
-  const { myself, info } = await target.view()
-  // During an import DBSIZE leaves hidden keys out. If the import is this operation's own, they were counted before it began.
-  if (Number(info.get('cluster_slot_migration_active_tasks') ?? 0) > 0) return moves.some(({ isBegun }) => isBegun) ? {} : { obstacle: `Stray keys at ${target.name} cannot be counted until its atomic migration has ended.` }
+  const { myself } = await target.view()
   const { hiddenCount } = await readNodeKeys(target, myself)
   if (hiddenCount === 0) return {}
   const obstacle = `${target.name} has ${hiddenCount} key(s) of slots that it does not serve.`

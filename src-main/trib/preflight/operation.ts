@@ -1,9 +1,11 @@
-import type { ClusterView, LoadedNode } from '../cluster-view.ts'
+import { replicasOf, type ClusterView } from '../cluster-view.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
+import { whyAskedForKeys } from '../mover/move-way.ts'
 import { waitForTrim, type Waiting } from '../node-keys.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
+import { waitFor } from '../operation/wait-joined.ts'
 import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -11,6 +13,9 @@ import type { MoveSlotsStep } from '../plan/step.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
 import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
+
+const TURN_MS = 600_000
+const POLL_MS = 100
 
 type Ends = Pick<ComingMove, 'source' | 'target' | 'slots'>
 type RunAccess = TribAccess & Pick<OperationContext, 'onEvent'> & { readonly signal?: AbortSignal | undefined; readonly settings?: MoveSettings | undefined }
@@ -25,18 +30,24 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
   const members = plan.steps.some((step) => step.do === 'move-slots') ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
   const moves: ComingMove[] = []
+  const begun = new Set<TribNode>()
   for (const [index, step] of plan.steps.entries()) {
     if (step.do !== 'move-slots' || isBehind(index, direction, past)) continue
     const touched = slotsOf(past?.slots.get(index) ?? [])
     const move = direction === 'forward' ? await moveOn(step, context) : await moveBack(step, touched, context)
-    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, targetReplicas: replicasOf(move.target, members), isNewcomer: joining.has(step.targetId), isBegun: touched.length > 0 })
+    if (move !== undefined && touched.length > 0) begun.add(move.target)
+    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, targetReplicas: replicasOf(move.target, members), isNewcomer: joining.has(step.targetId) })
   }
+  // An import of this operation's own may still be running. What its target hides was counted before it began.
+  for (const target of new Set(moves.map((move) => move.target))) if (!begun.has(target)) await waitForImports(target, context)
   return afterTrim(moves, context.settings, context)
 }
 
-function replicasOf(primary: TribNode, members: readonly LoadedNode[]): TribNode[] {
-  const primaryId = members.find(({ node }) => node === primary)?.myself.nodeId
-  return members.filter(({ myself }) => primaryId !== undefined && myself.primaryId === primaryId).map(({ node }) => node)
+/** During an atomic import, DBSIZE leaves out the keys that a node hides. Our own import would have to wait for its turn anyway. */
+async function waitForImports(target: TribNode, context: OperationContext): Promise<void> {
+  if (whyAskedForKeys(context.settings) !== undefined) return
+  const isBusy = async (): Promise<boolean> => Number((await target.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
+  await waitFor(context, async () => ((await isBusy()) ? `Another migration must end before slots can move to ${target.name}.` : undefined), TURN_MS, POLL_MS)
 }
 
 /** The nodes that get keys in an operation, or in its rollback. */
@@ -44,7 +55,7 @@ export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward
   const primaryIds = nodes.filter(({ role }) => role === 'primary').map(({ nodeId }) => nodeId)
   return [...new Set(steps.flatMap((step) => {
     if (step.do === 'move-slots') return [direction === 'forward' ? step.targetId : step.sourceId]
-    return direction === 'forward' && (step.do === 'import-keys' || step.do === 'restore-keys') ? primaryIds : []
+    return direction === 'forward' && (step.do === 'import-keys' || step.do === 'import-live' || step.do === 'restore-keys') ? primaryIds : []
   }))]
 }
 

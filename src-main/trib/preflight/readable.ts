@@ -125,3 +125,9 @@ export async function modulesLacking(source: TribNode, target: TribNode): Promis
   // Valkey lists its script engine, which has no type of key.
   return there === undefined ? undefined : own?.filter((name) => name !== 'lua' && !there.includes(name))
 }
+
+/** Whether two nodes run the same release, and so read each other's payloads. @throws ConnectFailure */
+export async function areAlike(source: TribNode, target: TribNode): Promise<boolean> {
+  const [own, other] = await Promise.all([serverFacts(source), serverFacts(target)])
+  return own.release !== undefined && own.release === other.release
+}

@@ -55,7 +55,7 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
-  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary, onEvent)), await lackOfRoom(replica, primary)]
+  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal

@@ -1,51 +1,68 @@
+import { infoOf } from '../import/live/info-of.ts'
 import type { Brake } from '../mover/move-meter.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
+import { counted } from '../transcript/counted.ts'
 import { bytesText } from '../transcript/lines.ts'
+import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
-import { roomAt } from './room.ts'
+import { roomAt, type Room } from './room.ts'
 
-/** The next keys may be larger than those so far. */
-const MARGIN = 3
+const MOST_KEYS = 50
+/** A value in a compact encoding may take this many times the memory at a node whose limits for such encodings are lower. */
+const COMPACT_GROWTH = 10
+const MOST_COMPACT_BYTES = 128_000
+/** For buffers, and for keys that are larger than those so far. */
+const MARGIN = 2
+const ADVICE = '      Raise maxmemory, or allow that with --allow-eviction.'
 
-/**
- * Watches nodes that would make room by evicting, and never say no. Keys may take many times the memory there that they take at their
- * source, because the limits of compact encodings differ. So batches begin small, and stop while the next one would still fit.
- */
+interface Look {
+  readonly room: Room
+  readonly evictedCount: number
+}
+
+/** Watches nodes that would make room by evicting, and never say no. Batches are small, and stop while the next one would still fit. */
 export class RoomWatch implements Brake {
   private readonly nodes: OperationContext['nodes']
   /** By node id. */
-  private readonly freeBytesAtStart: ReadonlyMap<string, number>
+  private readonly atStart: ReadonlyMap<string, Look>
   private sentCount = 0
 
-  private constructor(nodes: OperationContext['nodes'], freeBytesAtStart: ReadonlyMap<string, number>) {
+  private constructor(nodes: OperationContext['nodes'], atStart: ReadonlyMap<string, Look>) {
     this.nodes = nodes
-    this.freeBytesAtStart = freeBytesAtStart
+    this.atStart = atStart
   }
 
   /** Undefined if none of these nodes evicts, or if they may. */
   static async over(nodeIds: readonly string[], { nodes, settings }: Pick<OperationContext, 'nodes' | 'settings'>): Promise<RoomWatch | undefined> {
     if (settings.allowsEviction === true) return undefined
-    const rooms = await Promise.all(nodeIds.map((nodeId) => unlessGone(async () => roomAt(await nodes.get(nodeId)))))
-    const evicting = new Map(nodeIds.flatMap((nodeId, i) => (rooms[i]?.evicts === true ? [[nodeId, rooms[i].freeBytes] as const] : [])))
+    const looks = await Promise.all(nodeIds.map((nodeId) => unlessGone(async () => lookAt(await nodes.get(nodeId)))))
+    const evicting = new Map(nodeIds.flatMap((nodeId, i) => (looks[i] === undefined ? [] : [[nodeId, looks[i]] as const])))
     return evicting.size === 0 ? undefined : new RoomWatch(nodes, evicting)
   }
 
   get mostKeysAtOnce(): number {
-    return Math.max(1, this.sentCount)
+    return Math.min(MOST_KEYS, Math.max(1, this.sentCount))
   }
 
-  async admit(keyCount: number): Promise<void> {
-    for (const [nodeId, atStartBytes] of this.freeBytesAtStart) {
-      const room = await unlessGone(async () => roomAt(await this.nodes.get(nodeId)))
-      if (room?.evicts !== true) continue
-      const neededBytes = (MARGIN * keyCount * (atStartBytes - room.freeBytes)) / this.mostKeysAtOnce
-      if (neededBytes <= room.freeBytes) continue
-      throw new TribRefusal('TARGET_REFUSES', [
-        `[ERR] Node ${this.nodes.nameOf(nodeId)} has only ${bytesText(room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${room.policy}).`,
-        '      Raise maxmemory, or allow that with --allow-eviction.',
-      ])
+  /** Where sizes are not known, the keys so far tell how much room the next ones need. */
+  async admit(keyCount: number, sizes: readonly number[]): Promise<void> {
+    const mostBytes = sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
+    for (const [nodeId, start] of this.atStart) {
+      const now = await unlessGone(async () => lookAt(await this.nodes.get(nodeId)))
+      if (now === undefined) continue
+      const name = this.nodes.nameOf(nodeId)
+      if (now.evictedCount > start.evictedCount) throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${name} has evicted ${counted(now.evictedCount - start.evictedCount, 'key')} while it received keys.`, ADVICE])
+      const usualBytes = (MARGIN * keyCount * (start.room.freeBytes - now.room.freeBytes)) / Math.max(1, this.sentCount)
+      if (Math.max(mostBytes, usualBytes) <= now.room.freeBytes) continue
+      throw new TribRefusal('TARGET_REFUSES', [`[ERR] Node ${name} has only ${bytesText(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`, ADVICE])
     }
     this.sentCount += keyCount
   }
+}
+
+/** Undefined for a node that does not evict. */
+async function lookAt(node: TribNode): Promise<Look | undefined> {
+  const room = await roomAt(node)
+  return room?.evicts === true ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) } : undefined
 }

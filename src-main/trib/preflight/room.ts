@@ -11,6 +11,8 @@ import type { TribNode } from '../trib-node.ts'
 export interface Room {
   readonly limitBytes: number
   readonly freeBytes: number
+  /** By how much it is over its limit. */
+  readonly excessBytes: number
   /** Its `maxmemory-policy`. */
   readonly policy: string
   readonly evicts: boolean
@@ -24,7 +26,7 @@ export async function roomAt(node: TribNode): Promise<Room | undefined> {
   const facts = await memoryFacts(node)
   const [limitBytes, used, exempt] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) => Number(facts?.get(name) ?? 0)) as [number, number, number]
   const policy = facts?.get('maxmemory_policy') ?? 'noeviction'
-  return limitBytes === 0 ? undefined : { limitBytes, freeBytes: Math.max(0, limitBytes - used + exempt), policy, evicts: policy !== 'noeviction' }
+  return limitBytes === 0 ? undefined : { limitBytes, freeBytes: Math.max(0, limitBytes - used + exempt), excessBytes: Math.max(0, used - exempt - limitBytes), policy, evicts: policy !== 'noeviction' }
 }
 
 /** A warning if this user may not ask a node how much room it has. @throws ConnectFailure */

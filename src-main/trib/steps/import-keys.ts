@@ -8,6 +8,7 @@ import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
+import { keySizes } from '../mover/big-keys.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
@@ -134,7 +135,7 @@ class ImportRun {
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
   private async importBatch(keys: readonly Bytes[]): Promise<void> {
     if (keys.length === 0) return
-    await this.context.meter.admit(keys.length, this.context.signal)
+    await this.context.meter.admit(keys.length, this.context.signal, () => keySizes(this.source, keys))
     this.refuseStopped()
     const targets = keys.map((key) => this.owners.ownerOf(key))
     const commands = keys.map((key, i) =>

@@ -26,7 +26,7 @@ function arrivedLine({ isComplete, keyCount, sampleCount, types, libraryCount, a
 }
 
 function goneLines({ fewerCount, meanwhile }: Verified): string[] {
-  if (fewerCount === 0) return []
+  if (fewerCount === 0) return (meanwhile?.evicted ?? 0) === 0 ? [] : [`     The servers evicted ${counted(meanwhile!.evicted, 'key')} meanwhile.`]
   const gone = `     At least ${counted(fewerCount, 'key')} went meanwhile.`
   if (meanwhile === undefined) return [`${gone} This user may not read INFO, which would show whether clients deleted them.`]
   const evicted = meanwhile.evicted === 0 ? '' : `, ${meanwhile.evicted} evicted`

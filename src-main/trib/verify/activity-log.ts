@@ -38,7 +38,7 @@ export function withReading(known: NodeActivity, now: Reading, isAfterCrash: boo
   const { last } = known
   const grown = combined(now.activity, last.activity, -1)
   const hasRestarted = now.runId !== last.runId
-  const isReset = hasRestarted || Object.values(grown).some((count) => count < 0)
+  const isReset = hasRestarted || Object.values({ ...grown, streamErrors: 0 }).some((count) => count < 0)
   const added = isReset ? now.activity : grown
   const ratePerMs = (last.activity.removals + last.activity.deletes) / Math.max(last.uptimeMs, LEAST_UPTIME_MS)
   return {

@@ -77,7 +77,8 @@ export function readingOf(infoText: string, atMs: number): Reading {
     flushes: calls(FLUSHES),
     libraryRemovals: calls(['function|delete', 'function|flush']),
     duplicates: sum(['cmdstat_restore-asking'], /failed_calls=(\d+)/),
-    streamErrors: numbers('unexpected_error_replies'),
+    // Valkey passes SETSLOT on to replicas, which may not know the node that it names yet. That costs no key.
+    streamErrors: Math.max(0, numbers('unexpected_error_replies') - sum(['cmdstat_cluster|setslot'], /failed_calls=(\d+)/)),
   }
   return {
     activity,

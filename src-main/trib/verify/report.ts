@@ -16,7 +16,7 @@ export function verifiedOf({ before, after, found, activity: nodes }: Evidence, 
   const { expired, evicted, removals, deletes } = verdict.activity
   const divergedReplicas = nodes.filter(({ since, last }) => !last.isPrimary && since.streamErrors > 0).map(({ name }) => name)
   return {
-    isComplete: verdict.outcome === 'verified' && writtenOffCount === 0 && divergedReplicas.length === 0,
+    isComplete: verdict.outcome === 'verified' && writtenOffCount === 0 && divergedReplicas.length === 0 && evicted === 0,
     divergedReplicas,
     keysBefore: keyCountOf(before),
     keysAfter: keyCountOf(after),

@@ -20,8 +20,8 @@
       {/if}
       {#each verified.divergedReplicas as name (name)}<li>{text.diverged(name)}</li>{/each}
       {#if verified.libraryCount}<li>{text.libraries(verified.libraryCount)}</li>{/if}
-      {#if verified.fewerCount > 0}
-        <li>{text.gone(verified.fewerCount)} {verified.meanwhile === undefined ? text.noCounters : text.counters(verified.meanwhile.expired, verified.meanwhile.evicted, verified.meanwhile.deletingCommands)}</li>
+      {#if verified.fewerCount > 0 || verified.meanwhile?.evicted}
+        <li>{verified.fewerCount > 0 ? text.gone(verified.fewerCount) : ''} {verified.meanwhile === undefined ? text.noCounters : text.counters(verified.meanwhile.expired, verified.meanwhile.evicted, verified.meanwhile.deletingCommands)}</li>
       {/if}
       {#if verified.writtenOffCount > 0}<li>{text.writtenOff(verified.writtenOffCount)}</li>{/if}
     </ul>

@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { slotscope } from '../../support/program.ts'
-import { startNodes, type TestNode } from '../../support/redis-nodes.ts'
+import { startNodes, stopNodes, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
@@ -69,7 +69,7 @@ describe.skipIf((['redis-6.2', 'redis-7.4', 'redis-8.6', 'redis-8.8'] as const).
   })
 
   it('a replica that has failed to run a command of its primary does not take over', async () => {
-    const { cluster, source } = await threePrimaries(['redis-7.4', 'redis-7.4', 'redis-7.4', 'redis-8.8'], 1)
+    const { cluster, source } = await threePrimaries('redis-7.4', 1)
     const replica = cluster.nodes[3]!
     expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!)).code).toBe(0)
     // The replica has another type under this name, as if it had missed a command.
@@ -131,22 +131,33 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     expect([await cluster.trib(...reshard(cluster, 1000, ...LOGIN)), await sizesOf(target)]).toMatchObject([{ code: 1, stderr: expect.stringContaining('left under maxmemory') }, [0]])
   })
 
+  it('counting the keys of a node that is nearly full evicts none of them', async () => {
+    const { cluster, source } = await threePrimaries('redis-8.8')
+    await Promise.all([writeMixed(source, namesIn(5000, 5000)), limitUser(cluster, '-info')])
+    await leaveRoom(source, 600_000, 'allkeys-lru')
+    const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '5400', '--yes', ...LOGIN)
+    expect([code, await sizesOf(source)], stderr).toEqual([0, [5000]])
+  })
+
   it('keys that grow at an evicting node stop a move and an import before it evicts', async () => {
     const { cluster, source, target } = await threePrimaries('redis-8.8')
-    const [outside] = (await startNodes('redis-8.8', 1, ['--save', ''])) as [TestNode]
-    onTestFinished(() => outside.stop())
+    const [outside, later] = (await startNodes('redis-8.8', 2, ['--save', ''])) as [TestNode, TestNode]
+    onTestFinished(() => stopNodes([outside, later]))
+    // Small keys go first, and say nothing of the others.
+    await source.call('mset', ...namesIn(100, 1000).flatMap((name) => [name, 1]))
     const fields = Array.from({ length: 600 }, (_, i) => [`f${i}`, i]).flat()
-    for (const [node, tag] of [[source, 'b'], [outside, 'c']] as const) {
+    for (const [node, tag] of [[source, 'b'], [outside, 'c'], [later, 'c']] as const) {
       await node.call('config', 'set', 'hash-max-listpack-entries', 1000)
-      await Promise.all(Array.from({ length: 300 }, (_, i) => node.call('hset', `{${tag}}${i}`, ...fields)))
+      await Promise.all(Array.from({ length: 300 }, (_, i) => node.call('hset', `{${tag}}${node.port}:${i}`, ...fields)))
     }
-    for (const args of [['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300'], ['import', cluster.address(0), '--from', `127.0.0.1:${outside.port}`]]) {
+    for (const args of [['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-99,3300'], ['import', cluster.address(0), '--from', `127.0.0.1:${outside.port}`], ['import', cluster.address(0), '--from', `127.0.0.1:${later.port}`, '--live']]) {
       await leaveRoom(target, 3_000_000, 'allkeys-lru')
       const { code, stderr } = await cluster.trib(...args, '--yes')
-      expect([(await sizesOf(source, target, outside)).reduce((sum, size) => sum + size), code, stderr]).toEqual([600, 1, expect.stringContaining('would evict keys')])
+      expect([await target.text('info', 'stats'), code, stderr]).toEqual([expect.stringContaining('evicted_keys:0\r'), 1, expect.stringContaining('would evict keys')])
       await target.call('config', 'set', 'maxmemory', 0)
-      expect(await cluster.trib('resume', operationIn(stderr))).toMatchObject({ code: 0, stdout: expect.stringContaining('[OK] Verified') })
+      expect(await cluster.trib('resume', operationIn(stderr), '--yes')).toMatchObject({ code: 0, stdout: expect.stringContaining('[OK] Verified') })
     }
+    expect(await sizesOf(source, target)).toEqual([0, 1900])
   })
 
   it('a replica takes over only with room for its primary’s keys, and with all of them', async () => {
@@ -158,7 +169,11 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     const failOver = () => cluster.trib('failover', cluster.address(3), '--yes')
     await leaveRoom(replica, -1_000_000, 'allkeys-lru')
     expect(await failOver()).toMatchObject({ code: 1, stderr: expect.stringContaining('holds more than its maxmemory') })
-    await replica.call('config', 'set', 'maxmemory', 0)
+    await primary.call('config', 'set', 'maxmemory', ((await replica.call('config', 'get', 'maxmemory')) as string[])[1]!, 'maxmemory-policy', 'noeviction')
+    expect((await failOver()).code).toBe(1)
+    for (const node of [primary, replica]) await node.call('config', 'set', 'maxmemory', 0)
+    await limitUser(cluster, '-info', '-config')
+    expect(await cluster.trib('failover', cluster.address(3), '--yes', ...LOGIN)).toMatchObject({ code: 1, stderr: expect.stringContaining('may not ask') })
     // These keys never reach the replica.
     await primary.call('debug', 'populate', 50, '{b}')
     expect(await failOver()).toMatchObject({ code: 1, stderr: expect.stringMatching(/lacks at least \d+ key/) })
@@ -173,6 +188,10 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     await until('it is a replica', () => replica.call('cluster', 'replicate', cluster.ids[1]!).then(() => true, () => false))
     for (const node of cluster.nodes) await until('all know each other', async () => /^(?:.* connected.*\n){4}$/.test(await node.text('cluster', 'nodes')) && (await node.text('cluster', 'nodes')).includes('slave'))
     expect([await cluster.trib(...reshard(cluster, 1000)), await sizesOf(target)]).toMatchObject([{ code: 1, stderr: expect.stringContaining(`Replica ${cluster.address(3)} cannot load keys`) }, [0]])
+    const [outside] = (await startNodes('redis-8.8', 1, ['--save', ''])) as [TestNode]
+    onTestFinished(() => outside.stop())
+    await outside.call('hset', '{c}1', 'field', 'value')
+    expect([await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${outside.port}`), await sizesOf(outside)]).toMatchObject([{ code: 1 }, [1]])
   })
 
   it('functions that clash make keys move one by one', async () => {

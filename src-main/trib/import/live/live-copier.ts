@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { keySizes } from '../../mover/big-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
 import { keepAside } from '../../backup/keep-aside.ts'
 import type { MoveMeter } from '../../mover/move-meter.ts'
@@ -113,8 +114,8 @@ export class LiveCopier {
     const lane = async (): Promise<void> => {
       while (at < keys.length) {
         this.refuseStopped()
-        const batch = keys.slice(at, (at += Math.max(1, Math.min(MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
-        await meter?.admit(batch.length, this.parts.context.signal)
+        const batch = keys.slice(at, (at += Math.max(1, Math.min(meter?.brake?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
+        await meter?.admit(batch.length, this.parts.context.signal, () => keySizes(this.parts.source.node, batch))
         this.refuseStopped()
         await this.copyBatch(batch, isTold)
         meter?.keysMoved(batch.length)
