@@ -144,7 +144,7 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     const [outside, later] = (await startNodes('redis-8.8', 2, ['--save', ''])) as [TestNode, TestNode]
     onTestFinished(() => stopNodes([outside, later]))
     // Small keys go first, and say nothing of the others.
-    await source.call('mset', ...namesIn(100, 1000).flatMap((name) => [name, 1]))
+    await Promise.all(namesIn(100, 1000).map((name) => source.call('set', name, 1)))
     const fields = Array.from({ length: 600 }, (_, i) => [`f${i}`, i]).flat()
     for (const [node, tag] of [[source, 'b'], [outside, 'c'], [later, 'c']] as const) {
       await node.call('config', 'set', 'hash-max-listpack-entries', 1000)
