@@ -8,7 +8,9 @@ import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { roomAt, type Room } from './room.ts'
 
-const MOST_KEYS = 50
+const MOST_KEYS = 20
+/** Other sources may have a batch on its way to the same node. */
+const BATCHES_UNDER_WAY = 3
 /** A value in a compact encoding may take this many times the memory at a node whose limits for such encodings are lower. */
 const COMPACT_GROWTH = 10
 const MOST_COMPACT_BYTES = 128_000
@@ -47,7 +49,7 @@ export class RoomWatch implements Brake {
 
   /** Where sizes are not known, the keys so far tell how much room the next ones need. */
   async admit(keyCount: number, sizes: readonly number[]): Promise<void> {
-    const mostBytes = sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
+    const mostBytes = BATCHES_UNDER_WAY * sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
     for (const [nodeId, start] of this.atStart) {
       const now = await unlessGone(async () => lookAt(await this.nodes.get(nodeId)))
       if (now === undefined) continue

@@ -122,7 +122,7 @@ export class LiveCopier {
       }
     }
     // All lanes have ended when this returns, also after a failure.
-    const ended = await Promise.allSettled(Array.from({ length: LANES }, lane))
+    const ended = await Promise.allSettled(Array.from({ length: meter?.brake === undefined ? LANES : 1 }, lane))
     for (const one of ended) if (one.status === 'rejected') throw one.reason
   }
 
