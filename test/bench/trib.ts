@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { keySlot } from '../../src-main/engine/key-slot.ts'
-import { run, slotscope } from '../support/program.ts'
+import { builtSlotscope, run, slotscope } from '../support/program.ts'
 import { startNodes, stopNodes, untilClusterOk, type TestNode } from '../support/redis-nodes.ts'
 import { keepTable } from './results.ts'
 
@@ -13,6 +13,9 @@ const SLOTS = 1024
 const EMPTY_SLOTS = 4096
 const NODE_ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '15000', '--save', '', '--appendonly', 'no']
 const LIMIT_MS = 300_000
+/** The `bin/slotscope.js` of another build, such as the last release. The two take turns, and the median of each counts. */
+const OTHER_BUILD = process.env['TRIB_BENCH_BESIDE']
+const TURNS = 5
 
 interface Tool {
   readonly name: string
@@ -27,12 +30,12 @@ export async function trib(): Promise<void> {
     await succeed(slotscope(['trib', 'create', '--yes', ...nodes.map(addressOf)]))
     await untilClusterOk(nodes)
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
-    const ours = tribTool(data)
+    const ours = OTHER_BUILD === undefined ? [tribTool('trib', builtSlotscope(), data)] : Array.from({ length: TURNS }, () => [tribTool('trib', builtSlotscope(), data), tribTool('another build', OTHER_BUILD, data)]).flat()
     const rows = [['what', 'seconds', 'beside trib']]
-    const empty = await measure([ours, redisCli('redis-cli, defaults', [])], nodes, ids, EMPTY_SLOTS)
+    const empty = await measure([...ours, redisCli('redis-cli, defaults', [])], nodes, ids, EMPTY_SLOTS)
     for (const [name, seconds] of empty) rows.push([`${EMPTY_SLOTS} empty slots, ${name}`, seconds.toFixed(2), ratio(seconds, empty.get('trib')!)])
     await load(nodes[0]!, KEYS, SLOTS)
-    const full = await measure([ours, redisCli('redis-cli, defaults', []), ...[100, 1000].map((keys) => redisCli(`redis-cli, pipeline ${keys}`, ['--cluster-pipeline', String(keys)]))], nodes, ids, SLOTS)
+    const full = await measure([...ours, redisCli('redis-cli, defaults', []), ...[100, 1000].map((keys) => redisCli(`redis-cli, pipeline ${keys}`, ['--cluster-pipeline', String(keys)]))], nodes, ids, SLOTS)
     for (const [name, seconds] of full) rows.push([`${KEYS} keys in ${SLOTS} slots, ${name}`, seconds.toFixed(2), ratio(seconds, full.get('trib')!)])
     keepTable('trib', 'real redis-servers, three primaries, one source and one target', rows)
   } finally {
@@ -42,10 +45,10 @@ export async function trib(): Promise<void> {
 }
 
 const addressOf = (node: TestNode): string => `127.0.0.1:${node.port}`
-const ratio = (seconds: number, trib: number): string => `${(seconds / trib).toFixed(1)}×`
+const ratio = (seconds: number, trib: number): string => `${(seconds / trib).toFixed(2)}×`
 
-function tribTool(data: string): Tool {
-  return { name: 'trib', reshard: async (seed, from, to, slots) => succeed(slotscope(['trib', 'reshard', seed, '--from', from, '--to', to, '--slots', String(slots), '--yes', '--journal-dir', data], { timeoutMs: LIMIT_MS })) }
+function tribTool(name: string, program: string, data: string): Tool {
+  return { name, reshard: async (seed, from, to, slots) => succeed(run(process.execPath, [program, 'trib', 'reshard', seed, '--from', from, '--to', to, '--slots', String(slots), '--yes', '--journal-dir', data], { timeoutMs: LIMIT_MS })) }
 }
 
 function redisCli(name: string, extra: readonly string[]): Tool {
@@ -54,14 +57,14 @@ function redisCli(name: string, extra: readonly string[]): Tool {
 
 /** Each tool moves the lowest slots of the first node to the second, and back; the faster way of the two counts. */
 async function measure(tools: readonly Tool[], nodes: readonly TestNode[], ids: readonly string[], slots: number): Promise<Map<string, number>> {
-  const seconds = new Map<string, number>()
+  const seconds = new Map<string, number[]>()
   for (const tool of tools) {
     const forth = await timed(() => tool.reshard(addressOf(nodes[0]!), ids[0]!, ids[1]!, slots))
     const back = await timed(() => tool.reshard(addressOf(nodes[0]!), ids[1]!, ids[0]!, slots))
-    seconds.set(tool.name, Math.min(forth, back))
+    seconds.set(tool.name, [...(seconds.get(tool.name) ?? []), Math.min(forth, back)])
     process.stderr.write(`${tool.name}: ${slots} slots in ${forth.toFixed(2)} s and ${back.toFixed(2)} s\n`)
   }
-  return seconds
+  return new Map([...seconds].map(([name, all]) => [name, all.toSorted((a, b) => a - b)[all.length >> 1]!]))
 }
 
 async function timed(act: () => Promise<void>): Promise<number> {
