@@ -87,6 +87,12 @@ export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Pro
   return there
 }
 
+/** The keys of this list for which a node does not redirect clients, whether it has them or not. @throws ConnectFailure */
+export async function answeredBy(node: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
+  const words = await whereabouts(node, keys)
+  return keys.filter((_, i) => words[i] !== 'elsewhere')
+}
+
 /**
  * here: the node has the key. gone: it alone serves the slot, and has no such key. elsewhere: it redirects clients for this key, or refuses
  * to answer.

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tribCommand } from '../../src-main/cli/trib.ts'
 import { isMissing } from '../support/program.ts'
 import { startNodes, stopNodes, untilClusterOk, type ServerKind, type TestNode } from '../support/redis-nodes.ts'
+import { until } from '../support/until.ts'
 import { capture, golden } from './capture.ts'
 
 const kinds: ServerKind[] = ['slotscope', 'redis-server']
@@ -77,6 +78,7 @@ for (const kind of kinds) {
     })
 
     it('checks a healthy cluster through any node', async () => {
+      await until('the replicas have synced', async () => (await Promise.all(nodes.map((node) => node.text('info', 'replication')))).join().match(/state=online|master_link_status:up/g)?.length === 6)
       const { exitCode, stdout } = await trib(['check', addresses()[0]!])
       expect(stdout).toBe(golden('check', known))
       expect(exitCode).toBe(0)

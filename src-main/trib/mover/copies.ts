@@ -5,7 +5,7 @@ import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
-import { dropCopies, dropKept } from '../safe-deletion.ts'
+import { answeredBy, dropCopies, dropKept } from '../safe-deletion.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { compareBusyKeys } from './busy-keys.ts'
@@ -111,8 +111,10 @@ class LeftCopies {
   async clear(keys: readonly Bytes[]): Promise<number[]> {
     const { holder, owner, context } = this
     const { same, different } = await compareBusyKeys(owner, holder, keys)
-    const changed = new Set(different)
-    const { gone } = await dropCopies({ holder, owner, keys: keys.filter((key) => !changed.has(key)), onEvent: context.onEvent })
+    const compared = new Set([...same, ...different])
+    // A key that the owner lacked at the comparison counts as gone even if it has one now: a client has just created that.
+    const lacking = await answeredBy(owner, keys.filter((key) => !compared.has(key)))
+    const gone = [...lacking, ...(await dropCopies({ holder, owner, keys: same, onEvent: context.onEvent })).gone]
     const mayHaveGone = gone.length === 0 ? undefined : await this.slotsThatMayHaveGone(keys, gone)
     const handedOver = new Set(gone.map(keySlot).filter((slot) => mayHaveGone?.has(slot)))
     const split = new Set(await this.splitOf(different, same, handedOver))

@@ -7,6 +7,8 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { dropCopies } from '../safe-deletion.ts'
 import { BatchSize } from './batch-size.ts'
+import { keepAside } from '../backup/keep-aside.ts'
+import { counted } from '../transcript/counted.ts'
 import { keySizes } from './big-keys.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { migrateCommand } from './migrate-command.ts'
@@ -55,7 +57,7 @@ export class KeyMover {
     for (const turn of this.turns(keysBySlot)) {
       if (isGraceOver(signal)) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.', '      Their slot stays open until you resume or roll back.'])
       const keyCount = turn.reduce((sum, batch) => sum + batch.length, 0)
-      await meter.admit(keyCount, signal, () => keySizes(this.ends.source, turn.flat()))
+      await meter.admit(keyCount, signal, () => keySizes(this.ends.source, turn.flat()), this.ends.target.name)
       const startedAt = performance.now()
       await this.migrate(turn)
       this.batch.learn(keyCount, performance.now() - startedAt)
@@ -143,13 +145,21 @@ export class KeyMover {
       const { same, different } = await compareBusyKeys(source, target, keys)
       if (different.length > 0) throw this.busy(different)
       if (owner === 'target') left = await this.dropSame(keys, same)
-    }
+    } else await this.keepOverwritten(keys)
     if (left.length === 0) return
     onEvent({ kind: 'note', text: '*** Replacing target keys...' })
     // If clients write at the target, they may have created a key there since we compared.
     const error = await this.send(left, settings.replace || owner === 'source')
     if (error?.includes('BUSYKEY') === true) return this.replaceBusy(left)
     if (error !== undefined) throw this.failed(error)
+  }
+
+  private async keepOverwritten(keys: readonly Bytes[]): Promise<void> {
+    const { asideFolder, onEvent } = this.context
+    if (asideFolder === undefined) return
+    const { different } = await compareBusyKeys(this.ends.source, this.ends.target, keys)
+    const kept = await keepAside(this.ends.target, different, asideFolder)
+    if (kept.length > 0) onEvent({ kind: 'note', text: `*** The target's values of ${counted(kept.length, 'key')} are saved in ${asideFolder}` })
   }
 
   /**
@@ -171,7 +181,7 @@ export class KeyMover {
       '    Keys(s):',
       ...keys.map((key) => `    - ${key}`),
       'Please fix the above key(s) manually and try again or relaunch the command',
-      "with --replace: then the source node's values stay and the target node's are lost.",
+      "with --replace: then the source node's values stay and the target node's are saved to disk.",
     ])
   }
 

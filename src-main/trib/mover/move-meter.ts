@@ -13,7 +13,7 @@ export interface Throttle {
 export interface Brake {
   readonly mostKeysAtOnce: number
   /** @throws TribRefusal if this many keys must not be sent */
-  admit(keyCount: number, sizesBytes: readonly number[]): Promise<void>
+  admit(keyCount: number, sizesBytes: readonly number[], receiver?: string): Promise<void>
 }
 
 /** Counts what all pairs of nodes move together, reports progress once a second, and slows them down to the throttle. */
@@ -69,8 +69,9 @@ export class MoveMeter {
   /**
    * Waits until the throttle lets this many keys go, or until the signal stops the work.
    * @param measure finds the keys' sizes in bytes, if a brake needs them
+   * @param receiver the name of the node that gets them, if it is only one
    */
-  async admit(keys: number, signal?: AbortSignal, measure?: () => Promise<readonly number[]>): Promise<void> {
+  async admit(keys: number, signal?: AbortSignal, measure?: () => Promise<readonly number[]>, receiver?: string): Promise<void> {
     let before = this.queuedKeys()
     this.queue = { keys: this.throttle.keysPerSecond === undefined ? 0 : before + keys, atMs: performance.now() }
     while (before > 0 && signal?.aborted !== true) {
@@ -81,7 +82,7 @@ export class MoveMeter {
       await delay(Math.min(LONGEST_WAIT_MS, Math.ceil((before * 1000) / keysPerSecond)))
       before -= ((performance.now() - since) * keysPerSecond) / 1000
     }
-    await this.brake?.admit(keys, (await measure?.()) ?? [])
+    await this.brake?.admit(keys, (await measure?.()) ?? [], receiver)
   }
 
   /** Cuts a batch into as many as the brake wants. Each is cut only when the one before has been sent. */

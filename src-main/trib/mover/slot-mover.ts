@@ -24,6 +24,8 @@ import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
 import { tryTarget } from './target-probe.ts'
 import { MOST_COPIED_BYTES } from './worth-copying.ts'
 
+/** A node announces each slot that it takes to all others. Those packets count as its memory, and it would evict keys for them. */
+const FEW_SLOTS = { current: 8 }
 /** How many keys of one slot are fetched at once. */
 const FETCH_KEYS = 4000
 const TRIM_MS = 60_000
@@ -112,7 +114,7 @@ export class SlotMover {
     const [counts] = await Promise.all([countKeys(this.source, this.move.slots), this.findHalfMoved()])
     this.context.meter.expect(counts.length, counts.reduce((sum, count) => sum + count, 0))
     try {
-      for (const chunk of chunksOf(this.move.slots, counts, this.chunkSize, () => this.context.meter.mostKeysPerSecond)) {
+      for (const chunk of chunksOf(this.move.slots, counts, this.context.meter.brake === undefined ? this.chunkSize : FEW_SLOTS, () => this.context.meter.mostKeysPerSecond)) {
         await this.endIfStopped()
         const begun = await this.begin(chunk)
         await this.takeTurn(begun)

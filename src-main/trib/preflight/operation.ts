@@ -53,10 +53,13 @@ async function waitForImports(target: TribNode, context: OperationContext): Prom
 /** The nodes that get keys in an operation, or in its rollback. */
 export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward' | 'back'): string[] {
   const primaryIds = nodes.filter(({ role }) => role === 'primary').map(({ nodeId }) => nodeId)
-  return [...new Set(steps.flatMap((step) => {
-    if (step.do === 'move-slots') return [direction === 'forward' ? step.targetId : step.sourceId]
+  const receivers = steps.flatMap((step) => {
+    // A rollback first moves half-moved slots on.
+    if (step.do === 'move-slots' || step.do === 'gather-keys') return direction === 'forward' ? [step.targetId] : [step.sourceId, step.targetId]
     return direction === 'forward' && (step.do === 'import-keys' || step.do === 'import-live' || step.do === 'restore-keys') ? primaryIds : []
-  }))]
+  })
+  // Their replicas get the keys in their place after a failover.
+  return nodes.filter(({ nodeId, primaryId = nodeId }) => receivers.includes(primaryId)).map(({ nodeId }) => nodeId)
 }
 
 function isBehind(index: number, direction: 'forward' | 'back', past: JournalState | undefined): boolean {

@@ -14,7 +14,9 @@ const BATCHES_UNDER_WAY = 3
 /** A value in a compact encoding may take this many times the memory at a node whose limits for such encodings are lower. */
 const COMPACT_GROWTH = 10
 const MOST_COMPACT_BYTES = 128_000
-/** For buffers, and for keys that are larger than those so far. */
+/** For the buffers of connections and of the cluster bus. */
+const RESERVE_BYTES = 500_000
+/** For keys that are larger than those so far. */
 const MARGIN = 2
 const ADVICE = '      Raise maxmemory, or allow that with --allow-eviction.'
 
@@ -48,23 +50,23 @@ export class RoomWatch implements Brake {
   }
 
   /** Where sizes are not known, the keys so far tell how much room the next ones need. */
-  async admit(keyCount: number, sizes: readonly number[]): Promise<void> {
+  async admit(keyCount: number, sizes: readonly number[], receiver?: string): Promise<void> {
     const mostBytes = BATCHES_UNDER_WAY * sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
     for (const [nodeId, start] of this.atStart) {
-      const now = await unlessGone(async () => lookAt(await this.nodes.get(nodeId)))
-      if (now === undefined) continue
       const name = this.nodes.nameOf(nodeId)
+      const now = (receiver ?? name) === name ? await unlessGone(async () => lookAt(await this.nodes.get(nodeId))) : undefined
+      if (now === undefined) continue
       if (now.evictedCount > start.evictedCount) throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${name} has evicted ${counted(now.evictedCount - start.evictedCount, 'key')} while it received keys.`, ADVICE])
       const usualBytes = (MARGIN * keyCount * (start.room.freeBytes - now.room.freeBytes)) / Math.max(1, this.sentCount)
-      if (Math.max(mostBytes, usualBytes) <= now.room.freeBytes) continue
+      if (RESERVE_BYTES + Math.max(mostBytes, usualBytes) <= now.room.freeBytes) continue
       throw new TribRefusal('TARGET_REFUSES', [`[ERR] Node ${name} has only ${bytesText(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`, ADVICE])
     }
     this.sentCount += keyCount
   }
 }
 
-/** Undefined for a node that does not evict. */
+/** Undefined for a node that does not evict, as a replica doesn't. */
 async function lookAt(node: TribNode): Promise<Look | undefined> {
   const room = await roomAt(node)
-  return room?.evicts === true ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) } : undefined
+  return room?.evicts === true && (await node.view()).myself.role !== 'replica' ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) } : undefined
 }

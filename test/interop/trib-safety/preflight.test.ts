@@ -139,6 +139,18 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     expect([code, await sizesOf(source)], stderr).toEqual([0, [5000]])
   })
 
+  it.each(['rollback', 'fix'])('%s turns a half-moved slot round rather than fill a target that evicts', async (way) => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await writeMixed(source, Array.from({ length: 1500 }, (_, i) => `{b}${i}`), 'v'.repeat(1000))
+    const moving = cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes', '--pipeline', '10', '--throttle', '300')
+    await until('keys arrive', async () => (await sizesOf(target))[0]! > 50, 60_000)
+    await leaveRoom(target, 300_000, 'noeviction')
+    const operationId = operationIn((await moving).stderr)
+    await leaveRoom(target, 700_000, 'allkeys-lru')
+    const { code, stdout, stderr } = await (way === 'fix' ? cluster.trib('fix', cluster.address(0), '--yes') : cluster.trib('rollback', operationId))
+    expect([code, await sizesOf(source, target), await slotsAt(source)], stdout + stderr).toEqual([0, [1500, 0], '0-5460'])
+  })
+
   it('keys that grow at an evicting node stop a move and an import before it evicts', async () => {
     const { cluster, source, target } = await threePrimaries('redis-8.8')
     const [outside, later] = (await startNodes('redis-8.8', 2, ['--save', ''])) as [TestNode, TestNode]

@@ -14,6 +14,7 @@ function withoutChance(text: string): string {
     .replaceAll(/^(?:handshake|connecting|connect|sync|connected)\n-?\d+$/gm, '(state of the link)')
     .replaceAll(/, about [\d.]+ (?:B|kB|MB)/g, ', about (size)')
     .replaceAll(/in about [\d.]+ (?:ms|s|min)\.$/gm, 'in about (time).')
+    .replaceAll(/\S+\/aside\//g, '(data folder)/aside/')
     .replaceAll(/\b[a-z-]+-\d{8}-\d{6}-[0-9a-f]{4}\b/g, '(operation)')
     .replaceAll(/^ +(?:\d+ of \d+ slots, )?\d+ of \d+ keys.*\n/gm, '')
 }

@@ -124,7 +124,7 @@ describe('keys that the target has already', () => {
       code: 'BUSY_KEYS',
       lines: [
         '*** Found 1 key(s) in both source node and target node having different values.', '    Source node: 127.0.0.1:7000', '    Target node: 127.0.0.1:7001', '    Keys(s):', `    - ${second}`,
-        'Please fix the above key(s) manually and try again or relaunch the command', "with --replace: then the source node's values stay and the target node's are lost.",
+        'Please fix the above key(s) manually and try again or relaunch the command', "with --replace: then the source node's values stay and the target node's are saved to disk.",
       ],
     })
     expect([cluster.source.keys().get(second), cluster.target.keys().get(second)]).toEqual([second, 'another'])
