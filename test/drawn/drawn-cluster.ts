@@ -11,7 +11,7 @@ import type { Places } from './drawn-operation.ts'
 const NODE_TIMEOUT_MS = 5000
 const PRIMARIES = 3
 /** What a node is given that a stop loses nothing: it saves when it is told to end, and not before. */
-const SAVING = ['--save', '3600 100000000', '--appendonly', 'no']
+const SAVING = ['--save', '3600', '100000000', '--appendonly', 'no']
 const FULL_BYTES = 1
 /** Enough for the buffers of clients and replicas, so that these alone evict nothing. */
 export const TIGHT_ROOM_BYTES = 3_000_000

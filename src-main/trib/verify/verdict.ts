@@ -48,6 +48,7 @@ const EXPIRY_SLACK_MS = 60_000
 const DUE_SLACK_MS = 1000
 /** Without the servers' counters, clients are believed to have removed up to this share of the keys. */
 const BLIND_SHARE = 0.1
+const SHAKEN_SHARE = 0.25
 /** If this share of a type's sample is gone, enough deleting commands don't prove that they were the cause. */
 const SUSPECT_SHARE = 0.5
 const SUSPECT_KEYS = 5
@@ -109,8 +110,14 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
   const shortened = activity.overwrites + activity.rareRemovals > 0 ? activity.expired : 0
   const expired = Math.max(activity.expired, due.sure)
   if (missing.length <= removed + shortened && fewerCount <= removed + expired) return isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
-  const doubt = doubtOf(shortfalls, evidence.activity, activity)
+  const doubt = Math.min(doubtOf(shortfalls, evidence.activity, activity), mostDoubt(evidence))
   return missing.length <= removed + shortened + doubt && fewerCount <= removed + activity.expired + due.possible + doubt ? 'unsure' : 'failed'
+}
+
+/** After a restart, a flush or a failover, a large loss is far more likely their doing than that of a few commands. */
+function mostDoubt({ before, activity, isPartial }: Evidence): number {
+  const isShaken = activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
+  return isShaken && isPartial !== true ? SHAKEN_SHARE * keyCountOf(before) + SUSPECT_KEYS : Infinity
 }
 
 /** How many keys clients may have removed beyond one for each command. */

@@ -17,6 +17,8 @@ describe('atomic slot migration between two of our nodes', () => {
   }, 30_000)
   afterAll(() => pair.stop())
   beforeEach(async () => {
+    // A failed export would take the next pull of the same name for its retry.
+    await pair.first.redis.call('cluster', 'migration', 'cancel', 'all')
     await pair.first.redis.flushall()
     await pair.second.redis.flushall()
   })

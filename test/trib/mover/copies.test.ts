@@ -57,6 +57,15 @@ describe('copies that a killed process left', () => {
     expect(source.heard.filter((command) => /^(DEBUG|CONFIG|INFO)/.test(command))).toHaveLength(1)
   })
 
+  it('are saved if a client creates their key at the owner right after the comparison', async () => {
+    const key = `{${TAG}}:moved`
+    target.run('SET', key, 'before')
+    source.when(/^EXISTS/, () => void source.run('SET', key, 'after'))
+    const dump = dumpOf(target, key)
+    await clear()
+    expect(keptAside().get(key)).toBe(dump)
+  })
+
   it('are no keys of slots that the target does not import', async () => {
     target.importing.delete(SLOT)
     for (const server of [source, target]) writeTexts(server, TAG, 3)

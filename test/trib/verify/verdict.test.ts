@@ -102,3 +102,8 @@ it('evictions after a failover do not count again as the old primary’s deletio
   const [promoted] = counted('evicted_keys:3', { earlier: 'role:slave' })
   expect([3, 6].map((count) => outcomeOf({ after: snapshot({ [SLOT]: 100 - count, 7: 100 }), activity: [old!, promoted!] }))).toEqual(['verified', 'failed'])
 })
+
+it('a few DEL commands do not excuse half of the keys of a node that has restarted', () => {
+  const after = snapshot({ 7: 100 })
+  expect(['', 'run_id:2'].map((restart) => outcomeOf({ after, activity: counted(`${restart} cmdstat_del:calls=2`) }))).toEqual(['unsure', 'failed'])
+})
