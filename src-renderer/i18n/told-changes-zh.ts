@@ -37,7 +37,7 @@ const WAYS: readonly Rule[] = [
   [/^Moving key by key was asked for .*$/, '按要求逐键迁移。'],
   [/^Limits for single keys .*$/, '设置了针对单个键的限制，只能逐键迁移。'],
   [/^The nodes do not both offer atomic slot migration .*$/, '两端节点并非都支持原子槽迁移（Valkey 9、Redis 8.4）。'],
-  [/^(\S+) has keys in several databases, and servers mix up.*$/, (node) => `${node} 的键分布在多个数据库中，整体迁移时服务器会弄混对它们的写入。`],
+  [/^(\S+) has (?:keys in )?several databases, and servers mix up.*$/, (node) => `${node} 有多个数据库，整体迁移时服务器会弄混对它们的写入。`],
   [/^A slot is open at one of the nodes\.$/, '其中一个节点上有正在迁移的槽。'],
   [/^(\S+) has keys of these slots already\.$/, (node) => `${node} 上已有这些槽的键。`],
   [/^(\S+) may not be able to load every key of (\S+)\.$/, (target, source) => `${target} 可能无法加载 ${source} 的所有键。`],

@@ -3,6 +3,7 @@ import { keySlot } from '../../engine/key-slot.ts'
 import type { RespValue } from '../../engine/resp/reply-value.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { readPortions } from '../read-portions.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { StoredKey } from './stored-key.ts'
@@ -32,10 +33,10 @@ export async function readKeys(node: TribNode, keys: readonly Bytes[], importedS
   let left = keys
   for (let round = 0; left.length > 0; round++) {
     if (round === ROUNDS) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Clients of node ${node.name} keep changing the expiry of ${keyText(left[0]!)}, so it cannot be read.`])
-    const answers = await askAll(node, left, importedSlots)
-    const readAtMs = Date.now()
+    const answers: Answers[] = []
+    for (const some of await readPortions(node, left)) for (const answer of await askAll(node, some, importedSlots)) answers.push(answer)
     left = left.filter((key, i) => {
-      const { before, dump, after } = answers[i]!
+      const { before, dump, after, readAtMs } = answers[i]!
       const refusal = [before, dump, after].find((reply) => reply.type === 'error')
       if (refusal?.type === 'error') {
         if (!/^(MOVED|ASK) /.test(refusal.message)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} did not return key ${keyText(key)}: ${refusal.message}`])
@@ -56,6 +57,7 @@ interface Answers {
   readonly before: RespValue
   readonly dump: RespValue
   readonly after: RespValue
+  readonly readAtMs: number
 }
 
 async function askAll(node: TribNode, keys: readonly Bytes[], importedSlots: ReadonlySet<number>): Promise<Answers[]> {
@@ -65,7 +67,8 @@ async function askAll(node: TribNode, keys: readonly Bytes[], importedSlots: Rea
   })
   const replies = await node.sendAll(questions, PATIENT_MS)
   const answers = replies.filter((_, i) => questions[i]![0] !== 'ASKING')
-  return keys.map((_, i) => ({ before: answers[3 * i]!, dump: answers[3 * i + 1]!, after: answers[3 * i + 2]! }))
+  const readAtMs = Date.now()
+  return keys.map((_, i) => ({ before: answers[3 * i]!, dump: answers[3 * i + 1]!, after: answers[3 * i + 2]!, readAtMs }))
 }
 
 function ttlOf(reply: RespValue): number {

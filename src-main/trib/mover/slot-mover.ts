@@ -186,7 +186,8 @@ export class SlotMover {
   /** Done for each chunk that goes by MIGRATE, because the target's memory may fill up meanwhile. */
   private async tryTarget(slots: readonly number[]): Promise<void> {
     const [slot] = slots
-    if (slot === undefined) return
+    // Where a node evicts, it would do so for a large probe. The brake watches the room there.
+    if (slot === undefined || this.context.meter.brake !== undefined) return
     const [keys = []] = await keysInSlots(this.source, [slot], [1])
     if (keys[0] !== undefined) await tryTarget(this.source, this.target, slot, keys[0])
   }

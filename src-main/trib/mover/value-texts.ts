@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { readPortions } from '../read-portions.ts'
 import type { TribNode } from '../trib-node.ts'
 import { commandFailed, PATIENT_MS, textOrRefuse } from './slot-commands.ts'
 
@@ -10,6 +11,12 @@ const NO_TYPE = 'none'
  * @throws TribRefusal if the server replies with an error, because that doesn't mean that the key is missing
  */
 export async function valueTexts(node: TribNode, keys: readonly Bytes[]): Promise<(Bytes | undefined)[]> {
+  const texts: (Bytes | undefined)[][] = []
+  for (const some of await readPortions(node, keys)) texts.push(await readTexts(node, some))
+  return texts.flat()
+}
+
+async function readTexts(node: TribNode, keys: readonly Bytes[]): Promise<(Bytes | undefined)[]> {
   const types = await typesOf(node, keys)
   const replies = await ask(node, keys.map((key, i) => readCommand(types[i]!, key)))
   // XINFO STREAM FULL exists since 6.0. Older servers get DUMP instead.

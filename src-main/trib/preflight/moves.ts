@@ -44,7 +44,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkDatabases, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings))
     take(own, await checkTotal(target, own))
@@ -67,6 +67,11 @@ async function checkVersion({ source, target }: ComingMove, { migration }: MoveS
     return migration === 'atomic' ? { warning: fact } : { obstacle: fact, warning: `${fact} Keys move one by one, by MIGRATE.` }
   }
   return {}
+}
+
+/** A client may write its first key to another database at any moment. */
+async function checkDatabases({ source }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+  return migration !== 'atomic' && (await source.hasManyDatabases()) ? { obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.` } : {}
 }
 
 /** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */

@@ -50,12 +50,12 @@ async function waitForImports(target: TribNode, context: OperationContext): Prom
   await waitFor(context, async () => ((await isBusy()) ? `Another migration must end before slots can move to ${target.name}.` : undefined), TURN_MS, POLL_MS)
 }
 
-/** The nodes that get keys in an operation, or in its rollback. */
+/** The nodes that need room in an operation, or in its rollback. */
 export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward' | 'back'): string[] {
   const primaryIds = nodes.filter(({ role }) => role === 'primary').map(({ nodeId }) => nodeId)
   const receivers = steps.flatMap((step) => {
-    // A rollback first moves half-moved slots on.
-    if (step.do === 'move-slots' || step.do === 'gather-keys') return direction === 'forward' ? [step.targetId] : [step.sourceId, step.targetId]
+    // A rollback first moves half-moved slots on, and a source needs room for its replies if slots are copied.
+    if (step.do === 'move-slots' || step.do === 'gather-keys') return [step.sourceId, step.targetId]
     return direction === 'forward' && (step.do === 'import-keys' || step.do === 'import-live' || step.do === 'restore-keys') ? primaryIds : []
   })
   // Their replicas get the keys in their place after a failover.

@@ -8,6 +8,7 @@ import { sampleKeys } from '../key-sample.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
+import { readableBytes } from '../read-portions.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { tagOf } from '../slot-tag.ts'
@@ -42,8 +43,8 @@ export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, num
   for (const [type, keys] of Map.groupBy(await sampleKeys(node, counts, SAMPLE_KEYS), (key) => key.type)) {
     const database = await node.inDatabase(keys[0]!.database)
     const names = keys.filter((key) => key.database === database.database).slice(0, 10).map(({ key }) => key)
-    const sizes = await keySizes(database, names)
-    const small = names.find((_, i) => sizes[i]! <= MOST_PAYLOAD_BYTES)
+    const [sizes, mostBytes] = [await keySizes(database, names), Math.min(MOST_PAYLOAD_BYTES, await readableBytes(node))]
+    const small = names.find((_, i) => sizes[i]! <= mostBytes)
     const dump = small === undefined ? undefined : await database.send(['DUMP', small], PATIENT_MS)
     if (dump?.type === 'bulk') payloads.push({ type, dump: dump.bytes })
   }

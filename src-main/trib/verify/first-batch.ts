@@ -2,6 +2,7 @@ import { keySlot } from '../../engine/key-slot.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import type { SampledKey } from '../key-sample.ts'
 import { keySizes } from '../mover/big-keys.ts'
+import { readableBytes } from '../read-portions.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** A move with no more keys than this is its own first batch. */
@@ -33,11 +34,12 @@ export function chooseFirstBatch(slots: readonly number[], counts: ReadonlyMap<n
  */
 export async function saveFirstBatch(source: TribNode, keys: readonly SampledKey[], folder: string): Promise<void> {
   let savedBytes = 0
+  const mostKeyBytes = Math.min(SAVED_KEY_BYTES, await readableBytes(source))
   for (const [database, own] of Map.groupBy(keys, (key) => key.database)) {
     const node = await source.inDatabase(database)
     const names = own.map(({ key }) => key)
     const sizes = await keySizes(node, names)
-    const small = names.filter((_, i) => sizes[i]! <= SAVED_KEY_BYTES && (savedBytes += sizes[i]!) <= SAVED_BYTES)
+    const small = names.filter((_, i) => sizes[i]! <= mostKeyBytes && (savedBytes += sizes[i]!) <= SAVED_BYTES)
     await keepAside(node, small, folder)
   }
 }

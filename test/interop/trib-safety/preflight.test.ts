@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { slotscope } from '../../support/program.ts'
@@ -149,6 +150,36 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     await leaveRoom(target, 700_000, 'allkeys-lru')
     const { code, stdout, stderr } = await (way === 'fix' ? cluster.trib('fix', cluster.address(0), '--yes') : cluster.trib('rollback', operationId))
     expect([code, await sizesOf(source, target), await slotsAt(source)], stdout + stderr).toEqual([0, [1500, 0], '0-5460'])
+  })
+
+  it('values are read and probed without making a node evict', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    const evictions = async (): Promise<unknown[]> => Promise.all([source, target].map(async (node) => /evicted_keys:\d+/.exec(await node.text('info', 'stats'))![0]))
+    const move = (slot: number, ...more: string[]) => cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', String(slot), '--yes', ...more)
+    await Promise.all(Array.from({ length: 1000 }, (_, i) => source.call('set', `{b}${i}`, randomBytes(2000).toString('hex'))))
+    await source.call('set', '{user1000}big', randomBytes(4_000_000).toString('hex'))
+    await leaveRoom(source, 1_500_000, 'allkeys-lru')
+    expect([(await move(3300)).code, await evictions()]).toEqual([0, ['evicted_keys:0', 'evicted_keys:0']])
+    await source.call('config', 'set', 'maxmemory', 0)
+    await leaveRoom(target, 10_000_000, 'allkeys-lru')
+    expect([(await move(3443)).code, await evictions()]).toEqual([1, ['evicted_keys:0', 'evicted_keys:0']])
+  })
+
+  it('a rollback compares what has moved without making the target evict', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-debug')
+    await Promise.all(Array.from({ length: 1500 }, (_, i) => source.call('set', `{b}${i}`, randomBytes(5000).toString('hex'))))
+    await leaveRoom(target, 20_000_000, 'allkeys-lru')
+    const { stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')
+    expect([(await cluster.trib('rollback', operationIn(stderr))).code, await sizesOf(source, target)]).toEqual([0, [1500, 0]])
+  })
+
+  it('slots move key by key where clients may write to another database', async () => {
+    const cluster = await TribCluster.start('valkey-9', { primaries: 3, extra: ['--cluster-databases', '4'] })
+    onTestFinished(() => cluster.stop())
+    await writeMixed(cluster.nodes[0]!, namesIn(10, 20))
+    expect((await cluster.trib(...reshard(cluster, 10))).code).toBe(0)
+    expect([await cluster.nodes[0]!.call('cluster', 'getslotmigrations'), await sizesOf(cluster.nodes[1]!)]).toEqual([[], [20]])
   })
 
   it('keys that grow at an evicting node stop a move and an import before it evicts', async () => {
