@@ -72,3 +72,14 @@ async function probedSizes(node: TribNode): Promise<DatabaseSize[]> {
 function unseenDatabase(node: TribNode, what: string): TribRefusal {
   return new TribRefusal('NO_AUTH', [`[ERR] Node ${node.name} ${what}, which this user may not select. Give a user who may use all databases.`])
 }
+
+/**
+ * For work that only reads: makes do with the selected database if this user can neither select others nor ask whether they have keys.
+ * @returns a warning if it does
+ * @throws ConnectFailure
+ */
+export async function limitToVisibleDatabase(node: TribNode): Promise<string | undefined> {
+  if (!(await node.hasManyDatabases()) || (await node.accessTo(1)) !== 'forbidden' || (await node.send(['INFO', 'keyspace'])).type !== 'error') return undefined
+  node.assumeOneDatabase()
+  return `This user may not select other databases at ${node.name}. If they have keys, those are left out.`
+}

@@ -111,6 +111,11 @@ export class TribNode {
     return this.manyDatabases
   }
 
+  /** For work that deletes nothing, when there is no telling. */
+  assumeOneDatabase(): void {
+    this.manyDatabases = Promise.resolve(false)
+  }
+
   private async askForManyDatabases(): Promise<boolean> {
     const reply = await this.connection.send(['CONFIG', 'GET', 'cluster-databases'])
     const items = replyItems(reply)

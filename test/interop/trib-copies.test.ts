@@ -9,6 +9,8 @@ import { TribCluster } from './trib-cluster.ts'
 
 const PRELOAD = pathToFileURL(fileURLToPath(new URL('../support/crash-after.ts', import.meta.url))).href
 const SLOTS = 4
+/** Looks at the cluster change nothing, and the verification takes many after the last change. */
+const VIEWS = 'NODES|CLUSTER\r\n$4\r\nINFO|CONFIG'
 const CRASHES_WITH_COPIES = 7
 
 /** Slots are copied before clients can see the copies, and handed over in one stroke. */
@@ -78,22 +80,28 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     const keys = Array.from({ length: 40 }, (_, i) => `{${TAGS[i % 4]!}}:crash-${i}`)
     await Promise.all(keys.map((key) => client.set(key, key)))
     const file = join(cluster.journalFolder, 'count')
-    expect((await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_COUNT_FILE: file })).code).toBe(0)
+    expect((await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_COUNT_FILE: file, CRASH_SKIP: VIEWS })).code).toBe(0)
     holder = 1 - holder
     const points = Number(readFileSync(file, 'utf8'))
     let unseen = 0
-    // From the last command back into the copying.
-    for (let point = points - 1; point > 0 && unseen < CRASHES_WITH_COPIES; point--) {
-      const crashed = await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_AFTER: String(point) })
+    let isRepeat = false
+    // From the last command back into the copying. A point that leaves copies is tried with both resume and rollback.
+    for (let point = points - 1; point > 0 && unseen < CRASHES_WITH_COPIES; point -= isRepeat ? 0 : 1) {
+      const isSecond: boolean = isRepeat
+      isRepeat = false
+      const crashed = await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_AFTER: String(point), CRASH_SKIP: VIEWS })
       const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
       if (operation === undefined) {
         if (crashed.code === 0) holder = 1 - holder
         continue
       }
-      if ((await cluster.keyTotal()) > keys.length) unseen++
+      if ((await cluster.keyTotal()) > keys.length) {
+        unseen++
+        isRepeat = !isSecond
+      }
       const victim = keys[point % keys.length]!
       await client.del(victim)
-      const verb = point % 2 === 0 ? 'resume' : 'rollback'
+      const verb = (point + Number(isSecond)) % 2 === 0 ? 'resume' : 'rollback'
       const healed = await cluster.trib(verb, operation)
       expect(healed.code, `${verb} after command ${point}: ${healed.stdout}${healed.stderr}`).toBe(0)
       if (verb === 'resume') holder = 1 - holder

@@ -3,20 +3,20 @@ import { Socket } from 'node:net'
 
 /**
  * Preloaded into a process under test (`node --import`): kills it right after the RESP command that CRASH_AFTER counts has left it, or
- * writes to CRASH_COUNT_FILE how many commands it sent when it ends. Commands with the word of CRASH_SKIP in them are not counted.
+ * writes to CRASH_COUNT_FILE how many commands it sent when it ends. Commands with a word of CRASH_SKIP (`A|B`) in them are not counted.
  */
 const limit = Number(process.env['CRASH_AFTER'] ?? 0)
 const countFile = process.env['CRASH_COUNT_FILE']
 const skipped = process.env['CRASH_SKIP'] ?? ''
 const write = Socket.prototype.write as (this: Socket, ...args: unknown[]) => boolean
-/** The preflight and the verification ask these by the thousand. A crash after one leaves what a crash before it leaves. */
-const SURVEYING = /^\*\d+\r\n\$\d+\r\n(?:TYPE|PTTL|INFO|DBSIZE|MODULE|FUNCTION\r\n\$4\r\nLIST|CLUSTER\r\n\$15\r\nCOUNTKEYSINSLOT)\r\n/
+/** The preflight and the verification ask these by the thousand. Counts of the first ten slots stay, for tests of a few slots crash between them. */
+const SURVEYING = /^\*\d+\r\n\$\d+\r\n(?:TYPE|PTTL|INFO|DBSIZE|MODULE|FUNCTION\r\n\$4\r\nLIST|CLUSTER\r\n\$15\r\nCOUNTKEYSINSLOT\r\n\$[2-5])\r\n/
 let sent = 0
 
 function countedWrite(this: Socket, ...args: unknown[]): boolean {
   const written = write.apply(this, args)
   if (typeof args[0] !== 'string' || !/^\*\d+\r\n\$/.test(args[0])) return written
-  if (SURVEYING.test(args[0]) || (skipped !== '' && args[0].includes(skipped))) return written
+  if (SURVEYING.test(args[0]) || (skipped !== '' && skipped.split('|').some((word) => (args[0] as string).includes(word)))) return written
   sent++
   if (sent === limit) killNow(this)
   return written

@@ -6,7 +6,7 @@ import { ClusterKeys } from '../backup/cluster-keys.ts'
 import { firstOfEach, libraryLines, readLibraryFile, type NamedCode } from '../backup/library-file.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import { loadCluster, type ClusterView, type LoadedNode } from '../cluster-view.ts'
-import { databaseSizes, inEachDatabase, keyCountOf } from '../databases.ts'
+import { databaseSizes, inEachDatabase, keyCountOf, limitToVisibleDatabase } from '../databases.ts'
 import type { TribEvent, TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
@@ -51,6 +51,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
       return { keyCount: 0 }
     }
     folder = new BackupFolder(request.folder)
+    for (const text of await Promise.all(primariesOf(view).map(({ node }) => limitToVisibleDatabase(node)))) if (text !== undefined) onEvent({ kind: 'warning', text })
     const check = await BackupCheck.begin(primariesOf(view))
     await keepLibraries(view, folder, onEvent)
     const keyCount = await keepKeys(view, folder, request)

@@ -47,7 +47,10 @@ describe.skipIf((['redis-6.2', 'redis-7.4', 'redis-8.6', 'redis-8.8'] as const).
   it.each([['redis-8.6', 'redis-8.8', 'SIGINT', []], ['redis-6.2', 'redis-7.4', 'SIGKILL', ['--throttle', '2000']]] as const)('the plan says that a move from %s to %s cannot be rolled back; a rollback is refused, and resume ends it', async (older, newer, signal, more) => {
     const { cluster, source, target } = await threePrimaries([older, newer])
     await writeMixed(source, namesIn(3000, 4000))
+    // An atomic migration must not end before the signal comes.
+    await source.call('config', 'set', 'rdb-key-save-delay', 5000)
     const printed = await stopped(cluster, signal, reshard(cluster, 3000, ...more))
+    await source.call('config', 'set', 'rdb-key-save-delay', 0)
     const operationId = /"operationId":"([^"]+)"/.exec(printed)![1]!
     const back = await cluster.trib('rollback', operationId, '--yes')
     expect([back.code, back.stderr]).toEqual([1, expect.stringContaining('cannot load keys of type')])
