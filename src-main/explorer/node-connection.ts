@@ -42,6 +42,8 @@ interface Waiting {
 }
 
 const DEFAULT_CONNECT_TIMEOUT_MS = 5000
+/** Small commands are joined up to this size. A write for each costs more than the server's work, and one string has a limit. */
+const PIECE_BYTES = 65_536
 /** Why connections close when the user makes a cluster read-only. The caller may open a new one at once. */
 export const READ_ONLY_NOW = 'the connection is read-only from now on'
 
@@ -159,7 +161,14 @@ export class NodeConnection {
     return new Promise((resolve, reject) => {
       this.expect(commands.length, resolve, reject, timeoutMs)
       this.socket.cork()
-      for (const args of commands) this.write(args)
+      let piece = ''
+      for (const args of commands) {
+        piece += requestBytes(args)
+        if (piece.length < PIECE_BYTES) continue
+        this.socket.write(piece, 'latin1')
+        piece = ''
+      }
+      if (piece !== '') this.socket.write(piece, 'latin1')
       this.socket.uncork()
     })
   }

@@ -80,7 +80,8 @@ function isTrimming({ info }: NodeView): boolean {
 
 /** The slots that a node serves or imports: it shows the keys of these. */
 export function servedSlots({ slotRanges, importing }: ClusterNodeLine): number[] {
-  return [...new Set([...slotsOf(slotRanges), ...importing.map(({ slot }) => slot)])]
+  const owned = slotsOf(slotRanges)
+  return importing.length === 0 ? owned : [...new Set([...owned, ...importing.map(({ slot }) => slot)])]
 }
 
 /** Asks for no more slots than it takes to explain the total. */

@@ -1,5 +1,4 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { slotsOf } from '../plan/slot-ranges.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { setSlots } from './slot-commands.ts'
@@ -19,8 +18,7 @@ export async function hasHeard(node: TribNode, slots: readonly number[], ownerId
   const endsAt = performance.now() + HEARD_MS
   for (let pollMs = FIRST_POLL_MS; performance.now() < endsAt; pollMs = Math.min(pollMs * 2, LAST_POLL_MS)) {
     const owner = (await node.view()).lines.find(({ nodeId }) => nodeId === ownerId)
-    const known = new Set(slotsOf(owner?.slotRanges ?? []))
-    if (slots.every((slot) => known.has(slot))) return true
+    if (slots.every((slot) => owner?.slotRanges.some(([first, last]) => first <= slot && slot <= last))) return true
     await delay(Math.min(pollMs, Math.max(endsAt - performance.now(), 0)))
   }
   return false

@@ -5,7 +5,9 @@ export { rangesOf }
 
 /** Every slot of the ranges, in their order. */
 export function slotsOf(ranges: readonly SlotRange[]): number[] {
-  return ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i))
+  const slots: number[] = []
+  for (const [first, last] of ranges) for (let slot = first; slot <= last; slot++) slots.push(slot)
+  return slots
 }
 
 /** The same slots as ascending runs, whatever order they came in. */
