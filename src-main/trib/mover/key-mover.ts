@@ -85,7 +85,7 @@ export class KeyMover {
   }
 
   private get keysAtOnce(): number {
-    return Math.min(this.batch.current, this.context.meter.brake?.mostKeysAtOnce ?? Infinity)
+    return Math.min(this.batch.current, this.context.meter.memoryGuard?.mostKeysAtOnce ?? Infinity)
   }
 
   private async migrate(batches: readonly (readonly Bytes[])[]): Promise<void> {

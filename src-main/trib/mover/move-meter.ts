@@ -9,8 +9,8 @@ export interface Throttle {
   keysPerSecond: number | undefined
 }
 
-/** Stops keys before they are sent, for another reason than speed. */
-export interface Brake {
+/** Stops keys before they are sent to a node that has no room for them. */
+export interface MemoryGuard {
   readonly mostKeysAtOnce: number
   /** @throws TribRefusal if this many keys must not be sent */
   admit(keyCount: number, sizesBytes: readonly number[], receiver?: string): Promise<void>
@@ -18,7 +18,7 @@ export interface Brake {
 
 /** Counts what all pairs of nodes move together, reports progress once a second, and slows them down to the throttle. */
 export class MoveMeter {
-  brake: Brake | undefined
+  memoryGuard: MemoryGuard | undefined
   private slotCount = 0
   private keyCount = 0
   private foreseen = { slots: 0, keys: 0 }
@@ -48,9 +48,9 @@ export class MoveMeter {
     return this.throttle.keysPerSecond
   }
 
-  /** A meter that begins at 0, with the same throttle and brake. */
+  /** A meter that begins at 0, with the same throttle and memory guard. */
   again(): MoveMeter {
-    return Object.assign(new MoveMeter(this.onEvent, this.throttle), { brake: this.brake })
+    return Object.assign(new MoveMeter(this.onEvent, this.throttle), { memoryGuard: this.memoryGuard })
   }
 
   /** Work that will be passed to `expect` later. With it, the totals are right from the beginning. */
@@ -68,7 +68,7 @@ export class MoveMeter {
 
   /**
    * Waits until the throttle lets this many keys go, or until the signal stops the work.
-   * @param measure finds the keys' sizes in bytes, if a brake needs them
+   * @param measure finds the keys' sizes in bytes, if a memory guard needs them
    * @param receiver the name of the node that gets them, if it is only one
    */
   async admit(keys: number, signal?: AbortSignal, measure?: () => Promise<readonly number[]>, receiver?: string): Promise<void> {
@@ -82,13 +82,13 @@ export class MoveMeter {
       await delay(Math.min(LONGEST_WAIT_MS, Math.ceil((before * 1000) / keysPerSecond)))
       before -= ((performance.now() - since) * keysPerSecond) / 1000
     }
-    await this.brake?.admit(keys, (await measure?.()) ?? [], receiver)
+    await this.memoryGuard?.admit(keys, (await measure?.()) ?? [], receiver)
   }
 
-  /** Cuts a batch into as many as the brake wants. Each is cut only when the one before has been sent. */
+  /** Cuts a batch into as many as the memory guard wants. Each is cut only when the one before has been sent. */
   *portions<T>(keys: readonly T[]): Generator<readonly T[]> {
     for (let at = 0, count; at < keys.length; at += count) {
-      count = this.brake?.mostKeysAtOnce ?? keys.length
+      count = this.memoryGuard?.mostKeysAtOnce ?? keys.length
       yield keys.slice(at, at + count)
     }
   }

@@ -48,8 +48,8 @@ export class SlotCopier {
    */
   async copy(slots: readonly SlotWithKeys[], opened: Set<number>): Promise<void> {
     const fitting = slots.filter(({ keyCount }) => keyCount > 0)
-    // A brake wants small batches first, and a copy takes whole slots.
-    if (fitting.length === 0 || this.isRefused || this.context.meter.brake !== undefined || !(await canCopySlots(this.ends.source))) return
+    // A memory guard wants small batches first, and a copy takes whole slots.
+    if (fitting.length === 0 || this.isRefused || this.context.meter.memoryGuard !== undefined || !(await canCopySlots(this.ends.source))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
     const there = await countKeys(this.ends.target, fitting.map(({ slot }) => slot))
     const waiting = await worthCopying(this.ends.source, fitting.filter((_, i) => there[i] === 0))

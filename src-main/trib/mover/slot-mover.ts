@@ -114,7 +114,7 @@ export class SlotMover {
     const [counts] = await Promise.all([countKeys(this.source, this.move.slots), this.findHalfMoved()])
     this.context.meter.expect(counts.length, counts.reduce((sum, count) => sum + count, 0))
     try {
-      for (const chunk of chunksOf(this.move.slots, counts, this.context.meter.brake === undefined ? this.chunkSize : FEW_SLOTS, () => this.context.meter.mostKeysPerSecond)) {
+      for (const chunk of chunksOf(this.move.slots, counts, this.context.meter.memoryGuard === undefined ? this.chunkSize : FEW_SLOTS, () => this.context.meter.mostKeysPerSecond)) {
         await this.endIfStopped()
         const begun = await this.begin(chunk)
         await this.takeTurn(begun)
@@ -186,8 +186,8 @@ export class SlotMover {
   /** Done for each chunk that goes by MIGRATE, because the target's memory may fill up meanwhile. */
   private async tryTarget(slots: readonly number[]): Promise<void> {
     const [slot] = slots
-    // Where a node evicts, it would do so for a large probe. The brake watches the room there.
-    if (slot === undefined || this.context.meter.brake !== undefined) return
+    // Where a node evicts, it would do so for a large probe. The memory guard watches the room there.
+    if (slot === undefined || this.context.meter.memoryGuard !== undefined) return
     const [keys = []] = await keysInSlots(this.source, [slot], [1])
     if (keys[0] !== undefined) await tryTarget(this.source, this.target, slot, keys[0])
   }

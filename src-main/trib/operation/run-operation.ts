@@ -57,7 +57,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
   await withCluster(plan, operationId, settings, request, async (context) => {
     // Its warnings were shown with the plan.
     const { keyByKey } = await preflightOperation(plan, 'forward', context)
-    context.meter.brake = await RoomWatch.over(receiversOf(plan, 'forward'), context)
+    context.meter.memoryGuard = await RoomWatch.over(receiversOf(plan, 'forward'), context)
     await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false }, 'done', { ...context, keyByKey }, async (checked) => {
       const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
       request.onEvent({ kind: 'journal', operationId, path: journal.path })
@@ -94,7 +94,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
     const past = resumable(operationId, folder)
     if (past.isRollingBack) await refuseHalfUndone(past, context)
     const found = await noting(folder, operationId, () => preflightResume(past, context))
-    context.meter.brake = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
+    context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
     await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, ...found }, async (checked) => {
       const { journal } = Journal.reopen(folder, operationId)
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
@@ -113,7 +113,7 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
     const past = reversible(operationId, folder)
     const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
-    context.meter.brake = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
+    context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
     // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
     await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey }, async (checked) => {
       const { journal, state } = Journal.reopen(folder, operationId)

@@ -1,5 +1,5 @@
 import { infoOf } from '../import/live/info-of.ts'
-import type { Brake } from '../mover/move-meter.ts'
+import type { MemoryGuard } from '../mover/move-meter.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import { counted } from '../transcript/counted.ts'
@@ -26,7 +26,7 @@ interface Look {
 }
 
 /** Watches nodes that would make room by evicting, and never say no. Batches are small, and stop while the next one would still fit. */
-export class RoomWatch implements Brake {
+export class RoomWatch implements MemoryGuard {
   private readonly nodes: OperationContext['nodes']
   /** By node id. */
   private readonly atStart: ReadonlyMap<string, Look>

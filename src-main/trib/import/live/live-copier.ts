@@ -114,7 +114,7 @@ export class LiveCopier {
     const lane = async (): Promise<void> => {
       while (at < keys.length) {
         this.refuseStopped()
-        const batch = keys.slice(at, (at += Math.max(1, Math.min(meter?.brake?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
+        const batch = keys.slice(at, (at += Math.max(1, Math.min(meter?.memoryGuard?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
         await meter?.admit(batch.length, this.parts.context.signal, () => keySizes(this.parts.source.node, batch))
         this.refuseStopped()
         await this.copyBatch(batch, isTold)
@@ -122,7 +122,7 @@ export class LiveCopier {
       }
     }
     // All lanes have ended when this returns, also after a failure.
-    const ended = await Promise.allSettled(Array.from({ length: meter?.brake === undefined ? LANES : 1 }, lane))
+    const ended = await Promise.allSettled(Array.from({ length: meter?.memoryGuard === undefined ? LANES : 1 }, lane))
     for (const one of ended) if (one.status === 'rejected') throw one.reason
   }
 
