@@ -1,3 +1,7 @@
+import { mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { whyNotWritable, type ChangeRequest } from '../api.ts'
 import { backup } from '../subcommands/backup.ts'
 import { restore } from '../subcommands/restore.ts'
 import type { TribSession } from './session.ts'
@@ -28,6 +32,7 @@ export const restoreCommand: Subcommand = {
     const request = session.changeRequest(seed)
     await restore({
       ...request,
+      journalFolder: session.has('journal-dir') ? request.journalFolder : writableJournalFolder(request),
       // A script cannot answer, and its --replace is explicit. Nothing is lost by it, since the former values are saved.
       confirm: session.hasTerminal ? request.confirm : undefined,
       folder,
@@ -37,6 +42,14 @@ export const restoreCommand: Subcommand = {
     })
     return 0
   },
+}
+
+/** Restores often run in containers that have no home to write to. */
+function writableJournalFolder({ journalFolder, isDryRun, onEvent }: ChangeRequest): string {
+  if (isDryRun === true || whyNotWritable(journalFolder) === undefined) return journalFolder
+  const temporary = mkdtempSync(join(tmpdir(), 'slotscope-trib-'))
+  onEvent({ kind: 'warning', text: `${journalFolder} cannot be written, so the journal is in a temporary folder. To resume: --journal-dir ${temporary}` })
+  return temporary
 }
 
 function seedAndFolder(session: TribSession): { seed: ReturnType<typeof nodeOperand>; folder: string } {

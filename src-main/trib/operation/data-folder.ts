@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs'
+import { accessSync, constants, mkdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { appDataFolder, type Surroundings } from '../../sandbox/app-data.ts'
@@ -26,4 +26,14 @@ export function journalPlace(env: Surroundings['env'], around: Partial<Surroundi
 export function makePrivateFolder(path: string): string {
   mkdirSync(path, { recursive: true, mode: 0o700 })
   return path
+}
+
+/** Creates the folder if need be. @returns undefined if files can be created in it */
+export function whyNotWritable(path: string): string | undefined {
+  try {
+    accessSync(makePrivateFolder(path), constants.W_OK)
+    return undefined
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error)
+  }
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { ownMark, type ProcessMark } from '../../engine/ports/living-process.ts'
 import { livingHolder, takeLockFile } from '../../engine/ports/lock-file.ts'
 import { TribRefusal } from '../refusal.ts'
-import { makePrivateFolder } from './data-folder.ts'
+import { whyNotWritable } from './data-folder.ts'
 
 interface Holder extends ProcessMark {
   readonly operationId: string
@@ -14,10 +14,12 @@ interface Holder extends ProcessMark {
  * they were given and whoever joins or leaves meanwhile. A lock whose process is gone counts as free.
  * @param formerFolder where an earlier release may be holding locks right now
  * @returns a function that frees the locks
- * @throws TribRefusal LOCKED
+ * @throws TribRefusal LOCKED, or BAD_ARGUMENT if the folder cannot be written
  */
 export function lockNodes(folder: string, nodeIds: readonly string[], operationId: string, formerFolder?: string): () => void {
-  const locks = makePrivateFolder(join(folder, 'locks'))
+  const locks = join(folder, 'locks')
+  const why = whyNotWritable(locks)
+  if (why !== undefined) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The journal cannot be kept in ${folder}: ${why}`, '      Name another folder with --journal-dir, or set SLOTSCOPE_HOME.'])
   const held: string[] = []
   const free = (): void => {
     for (const path of held) rmSync(path, { force: true })

@@ -19,7 +19,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }))
 
 function shell(script: string, program = 'bash'): Promise<Finished> {
-  return run(program, ['-c', `cd ${folder}; ${script}`], { env: { PATH: `${folder}:${dirname(process.execPath)}:${process.env['PATH']}`, PORT: String(cluster?.nodes[0]!.port), TERM: 'vt100', HOME: folder, XDG_DATA_HOME: folder } })
+  return run(program, ['-c', `cd ${folder}; ${script}`], { env: { PATH: `${folder}:${dirname(process.execPath)}:${process.env['PATH']}`, PORT: String(cluster?.nodes[0]!.port), TERM: 'vt100', HOME: folder, XDG_DATA_HOME: join(folder, 'data') } })
 }
 
 /** A script that was written for redis-cli, with only the name exchanged. */
@@ -56,7 +56,7 @@ describe.skipIf(isMissing('redis-server', 'shell scripts on a cluster'))('shell 
     expect((await exchanged(`${LOAD} && mkdir saved && redis-cli -p $PORT --rdb saved/dump.rdb`)).code).toBe(0)
     expect(readdirSync(join(folder, 'saved')).sort()).toEqual(['dump-shard2.rdb', 'dump-shard3.rdb', 'dump.rdb'])
     await flush()
-    expect((await shell('slotscope trib --no-auth-warning restore 127.0.0.1:$PORT saved')).stdout).toContain('3000 keys restored')
+    expect((await shell('slotscope trib --no-auth-warning restore 127.0.0.1:$PORT saved'))).toMatchObject({ code: 0, stderr: '', stdout: expect.stringContaining('3000 keys restored') })
   })
 
   it('--pipe keeps the order within slots that move back and forth, and runs each command once', async () => {
