@@ -7,6 +7,7 @@ import { librariesToCarry } from '../function-libraries.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import type { SourcePlace } from '../plan/step.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
+import { noWayBackWarning, refusesDumpsOf } from '../preflight/readable.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
@@ -23,12 +24,18 @@ async function warnOfDatabases(node: TribNode, onEvent: TribListener, stats: Rea
   for (const text of clusterWarnings(stats, others)) onEvent({ kind: 'warning', text })
 }
 
+async function warnOfNoWayBack(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
+  for (const owner of owners) if (await refusesDumpsOf(source, owner)) return onEvent({ kind: 'warning', text: noWayBackWarning(source, owner) })
+}
+
 interface SourceLook {
   readonly sourceAccess?: TribAccess | undefined
   readonly replace?: boolean | undefined
   readonly settings?: MoveSettings | undefined
   /** A live import gives its warnings when it runs. */
   readonly isLive?: boolean | undefined
+  /** The keys leave the source. */
+  readonly isMove?: boolean | undefined
   readonly isDryRun?: boolean | undefined
   readonly onEvent: TribListener
 }
@@ -38,13 +45,15 @@ interface SourceLook {
  * dry run what else it has.
  * @throws TribRefusal, ConnectFailure
  */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isDryRun, onEvent }: SourceLook): Promise<void> {
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, onEvent }: SourceLook): Promise<void> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
-    const incoming = await IncomingKeys.for(new KeyOwners(view.loaded))
+    const owners = new KeyOwners(view.loaded)
+    const incoming = await IncomingKeys.for(owners)
     await incoming.addServer(node)
     await incoming.refuseUnfit(node.name, { settings, onEvent })
+    if (isMove === true) await warnOfNoWayBack(node, owners.nodes, onEvent)
     await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
     if (isDryRun !== true) return isLive === true ? undefined : await warnOfDatabases(node, onEvent)
     onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })

@@ -55,7 +55,7 @@ export interface OperationContext {
   readonly verification?: OperationVerification | undefined
   /** By slot: why the preflight does not let it move as a whole. */
   readonly keyByKey?: ReadonlyMap<number, string> | undefined
-  /** Why the preflight lets no more slots move at all. */
+  /** Why no more slots may move at all. */
   readonly moveRefusal?: TribRefusal | undefined
 }
 

@@ -13,6 +13,7 @@ import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
+import { lossInMovedSlots } from '../verify/moved-earlier.ts'
 import { verifying } from '../verify/verification.ts'
 import { ArrivingKeys } from './arriving-keys.ts'
 import { markConnections } from './connection-marks.ts'
@@ -96,9 +97,10 @@ export async function resumeOperation(operationId: string, request: RunRequest):
     const found = await noting(folder, operationId, () => preflightResume(past, context))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
     await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, ...found }, async (checked) => {
+      const moveRefusal = (await noting(folder, operationId, () => lossInMovedSlots(past, checked))) ?? checked.moveRefusal
       const { journal } = Journal.reopen(folder, operationId)
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
-      await closing(journal, () => new Executor(header.plan.steps, journal, checked, findJournal(folder, operationId)).run())
+      await closing(journal, () => new Executor(header.plan.steps, journal, { ...checked, moveRefusal }, findJournal(folder, operationId)).run())
     })
   })
 }

@@ -10,7 +10,7 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
-import { areAlike, modulesLacking, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
+import { areAlike, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
@@ -89,7 +89,7 @@ async function checkTypes({ source, target, slots }: ComingMove): Promise<Findin
 async function checkWayBack({ source, target }: ComingMove): Promise<Finding> {
   if (await areAlike(source, target)) return {}
   if (typeof (await readabilityAt(source, await payloadsOf(target, new Map()))) === 'string') return {}
-  return { warning: `This move cannot be rolled back: ${source.name} cannot load keys from ${target.name}, which is newer.` }
+  return { warning: noWayBackWarning(source, target) }
 }
 
 /** An atomic migration of Redis loads the source's libraries at the target. That replaces those of the same name, or fails if functions clash. */

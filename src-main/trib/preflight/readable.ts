@@ -95,6 +95,16 @@ async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Read
   return message.includes('not a function') ? 'readable' : 'unknown'
 }
 
+/** Whether a server, in a cluster or not, refuses the version of RDB in which another one dumps keys. @throws TribRefusal, ConnectFailure */
+export async function refusesDumpsOf(server: TribNode, other: TribNode): Promise<boolean> {
+  const [payload] = (await areAlike(server, other)) ? [] : await payloadsOf(other, new Map())
+  return payload !== undefined && typeof (await tryVersion(server, payload)) !== 'string'
+}
+
+export function noWayBackWarning(source: TribNode, target: TribNode): string {
+  return `This move cannot be rolled back: ${source.name} cannot load keys from ${target.name}, which is newer.`
+}
+
 async function lacksFunctions(node: TribNode): Promise<boolean> {
   return ((await serverFacts(node)).redisVersion ?? Infinity) < 7_000_000
 }

@@ -2,7 +2,7 @@ import { copyFileSync, mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../support/free-ports.ts'
-import { builtSlotscope, type Finished, isMissing, run } from '../../support/program.ts'
+import { builtSlotscope, type Finished, isMissing, run, slotscope } from '../../support/program.ts'
 import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
@@ -90,6 +90,24 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
       expect(await succeed('restore', cluster.address(0), folder, '--replace', '--dry-run')).toContain('0 keys would be restored where there are none, and 1 would be overwritten.')
       expect(await owner.text('get', 'b')).toBe('newer')
     })
+  })
+
+  it('is restored where the data folder cannot be written, and names that folder for other changes', async () => {
+    await owner.call('set', 'b', 'value')
+    const folder = await backUp()
+    await owner.call('del', 'b')
+    const env = { XDG_DATA_HOME: '/dev/null', TMPDIR: newFolder() }
+    expect(await slotscope(['trib', 'restore', cluster.address(0), folder], { env })).toMatchObject({ code: 0, stdout: expect.stringContaining(`--journal-dir ${env.TMPDIR}`) })
+    expect(await owner.text('get', 'b')).toBe('value')
+    expect(await slotscope(['trib', 'import', ...from()], { env })).toMatchObject({ code: 1, stderr: expect.stringContaining('[ERR] The journal cannot be kept in /dev/null/slotscope/trib') })
+  })
+
+  it.each([['redis-7.4', [], true], ['redis-7.4', ['--copy'], false], ['redis-8.8', [], false]] as const)('says in the plan of an import from %s %j whether keys could go back', async (kind, options, isFinal) => {
+    const server = await startServer(kind)
+    onTestFinished(() => server.stop())
+    await server.call('set', 'b', 'value')
+    const plan = await succeed('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--dry-run', ...options)
+    expect(plan.includes('This move cannot be rolled back')).toBe(isFinal)
   })
 
   describe('gets function libraries at every primary', () => {

@@ -17,13 +17,18 @@ vi.mock('../../../src-main/trib/preflight/hidden-keys.ts', () => ({ countHiddenK
 const WHAT = 'the verification of trib'
 const KINDS = ['redis-8.8', 'redis-7.4', 'valkey-9.0', 'redis-8.6', 'redis-6.2'] as const
 
-async function trib(cluster: TribCluster, args: readonly string[], onLine: (line: string) => void = () => undefined): Promise<{ code: number; output: string }> {
+async function trib(cluster: TribCluster, args: readonly string[], onLine: (line: string, stop: () => void) => void = () => undefined): Promise<{ code: number; output: string }> {
   const lines: string[] = []
+  let stop = (): void => undefined
   const print = (line: string): void => {
     lines.push(line)
-    onLine(line)
+    onLine(line, stop)
   }
-  const code = await runTrib(args, { env: { XDG_DATA_HOME: cluster.journalFolder }, print, problem: print, paint: (line) => line, ask: async () => undefined, onStop: () => () => undefined })
+  const onStop = (listener: () => void) => {
+    stop = listener
+    return () => undefined
+  }
+  const code = await runTrib(args, { env: { XDG_DATA_HOME: cluster.journalFolder }, print, problem: print, paint: (line) => line, ask: async () => undefined, onStop })
   return { code, output: lines.filter((line) => !/^ *Moving slot/.test(line)).join('\n') }
 }
 
@@ -106,6 +111,18 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, WHAT)))('the verificati
     expect(await cluster.keyTotal()).toBeLessThan(3000)
     expect([code, output]).toEqual([1, expect.stringContaining('[ERR] Verification failed')])
     expect(output).not.toContain('[OK] Verified')
+  })
+
+  it('moves no more slots in a resume if the target has lost those that it had got', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await writeMixed(source, namesIn(1000, 3000))
+    const stopped = await trib(cluster, reshard(cluster), (line, stop) => void (line.startsWith('Moving slot') && stop()))
+    await target.call('flushall')
+    const before = [await sizesOf(source), await slotsAt(source)]
+    expect(await trib(cluster, ['resume', operationIn(stopped.output)])).toEqual({ code: 1, output: expect.stringContaining('[ERR] Verification failed') })
+    expect([await sizesOf(source), await slotsAt(source)]).toEqual(before)
+    expect(await trib(cluster, ['resume', operationIn(stopped.output), '--accept-missing-keys'])).toEqual({ code: 0, output: expect.stringContaining('Not fully verified') })
+    expect(await slotsAt(source)).toBe('1000-5460')
   })
 
   it.each(['redis-7.4', 'redis-8.8'] as const)('allows on %s for keys that expire and that clients delete, and says so', async (kind) => {
