@@ -15,7 +15,9 @@ import { slotsOf } from './plan/slot-ranges.ts'
 import type { NodeTimeoutStep, Step } from './plan/step.ts'
 import { preflightIncoming } from './preflight/incoming-steps.ts'
 import type { Preflight } from './preflight/moves.ts'
+import { preflightNewReplicas } from './preflight/new-replicas.ts'
 import { preflightPlanned } from './preflight/operation.ts'
+import { fullNodeWarning } from './preflight/room.ts'
 import { announceEstimates } from './preview.ts'
 import { TribRefusal } from './refusal.ts'
 import { ATOMIC_SERVERS } from './mover/atomic/offered-dialect.ts'
@@ -96,7 +98,8 @@ export async function planMoves(view: ClusterView, moves: readonly SlotMove[], r
   const names = new Map([...plannedNodes(view), ...newcomers].map((node) => [node.nodeId, formatAddress(node)]))
   announceEstimates(estimates, (nodeId) => names.get(nodeId) ?? nodeId, request.onEvent)
   for (const way of ways) request.onEvent(way)
-  for (const text of warnings) request.onEvent({ kind: 'warning', text })
+  const full = await Promise.all(view.loaded.filter(({ myself }) => myself.role === 'primary').map(({ node }) => fullNodeWarning(node)))
+  for (const text of [...warnings, ...full]) if (text !== undefined) request.onEvent({ kind: 'warning', text })
   const steps = moveSteps(moves)
   if (request.settings?.moveBigKeys !== true) {
     const stopping = byKeys.find(({ bigKeys }) => bigKeys.length > 0)
@@ -168,6 +171,7 @@ export interface PlannedChange {
  */
 export async function carryOut(view: ClusterView, change: PlannedChange, request: ChangeRequest): Promise<ChangeOutcome> {
   const plan: OperationPlan = { version: 1, kind: change.kind, nodes: [...plannedNodes(view), ...(change.newcomers ?? [])], steps: change.steps }
+  for (const text of await preflightNewReplicas(plan, view, request)) request.onEvent({ kind: 'warning', text })
   request.savePlan?.(plan)
   if (plan.steps.length === 0) return 'nothing-to-do'
   if (request.isDryRun === true) {

@@ -11,6 +11,7 @@ import { waitForTrim, type Waiting } from './node-keys.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import { TribRefusal } from './refusal.ts'
+import { readReplicaLink } from './replica-link.ts'
 import { serverFacts } from './server-facts.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -294,10 +295,12 @@ const EXPIRING_MS = 1500
  */
 const GOSSIP_MS = 10_000
 const POLL_MS = 100
+/** Clients may have deleted this share of a shard's keys since a replica lost its link. */
+const STALE_SHARE = 0.5
 
 /**
  * Refuses if a node that is about to be removed, reset or shut down has keys that nobody else has. It must have none, or be the replica of
- * a primary that answers.
+ * a primary that answers and has them, too.
  * @throws TribRefusal NOT_EMPTY, ConnectFailure
  */
 export async function refuseLosingNode(node: TribNode, context: Pick<OperationContext, 'nodes'> & Waiting): Promise<void> {
@@ -310,11 +313,24 @@ export async function refuseLosingNode(node: TribNode, context: Pick<OperationCo
     const elapsedMs = performance.now() - startedAt
     if (myself.primaryId !== undefined) {
       const role = await context.nodes.get(myself.primaryId).then(async (primary) => (await primary.view()).myself.role, () => undefined)
-      if (role === 'primary') return
+      if (role === 'primary') return refuseLastCopies(node, await context.nodes.get(myself.primaryId))
       if (role === undefined || elapsedMs > GOSSIP_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s), and its master does not answer: they may be the only copies.`])
     } else if (elapsedMs > EXPIRING_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s) that would be lost.`, '      slotscope trib fix brings them to the nodes that serve their slots.'])
     await delay(POLL_MS)
   }
+}
+
+/** A primary may have restarted empty while its replica could not follow. One that only lags has about as many keys as its primary. */
+async function refuseLastCopies(replica: TribNode, primary: TribNode): Promise<void> {
+  if ((await readReplicaLink(replica, primary)).state === 'synced') return
+  const slots = slotsOf((await primary.view()).myself.slotRanges)
+  const [own, theirs] = await Promise.all([countKeys(replica, slots), countKeys(primary, slots)])
+  const [ownCount, surplus] = [own, own.map((count, i) => Math.max(0, count - theirs[i]!))].map((counts) => counts.reduce((sum, count) => sum + count, 0)) as [number, number]
+  if (surplus <= ownCount * STALE_SHARE) return
+  throw new TribRefusal('NOT_EMPTY', [
+    `[ERR] Replica ${replica.name} has no link to its master ${primary.name}, and has ${surplus} key(s) more than that in the same slots: they may be the only copies.`,
+    `      To keep them: slotscope trib failover ${replica.name} --takeover. To give them up, let it sync with its master, or restart it without its data.`,
+  ])
 }
 
 /**

@@ -52,6 +52,17 @@ const WAYS: readonly Rule[] = [
 ]
 
 const WARNINGS: readonly Rule[] = [
+  [/^(\S+) is full, and may evict a few keys.*$/, (node) => `${node} 的内存已满，可能会为 trib 连接的缓冲区淘汰少量键，预演时也是如此。`],
+  [/^(\S+) has evicted (\d+) keys? meanwhile\.$/, (node, count) => `${node} 在此期间淘汰了 ${count} 个键。`],
+  [/^(\S+) was restarted meanwhile\.$/, (node) => `${node} 在此期间重启过。`],
+  [/^(\S+) was flushed meanwhile\.$/, (node) => `${node} 在此期间被清空过。`],
+  [/^(\S+) has taken over from its master meanwhile\.$/, (node) => `${node} 在此期间接管了它的主节点。`],
+  [/^Node (\S+) was replaced by its replica (\S+) while it received keys\.$/, (node, replica) => `${node} 在接收键时被它的副本 ${replica} 取代。`],
+  [/^Replica (\S+) is older than (\S+), and will not be able to sync.*$/, (replica, primary) => `副本 ${replica} 的版本比 ${primary} 旧，升级之前无法与它同步。`],
+  [/^Slots (\S+) did not go back to (\S+): (\S+) serves them\.$/, (slots, source, owner) => `槽 ${slots} 没有回到 ${source}：它们由 ${owner} 负责。`],
+  [/^The cluster has about (\d+) keys? of (\S+) already\..*$/, (count, source) => `集群中已有约 ${count} 个与 ${source} 同名的键。它们的值会先保存，再被覆盖。`],
+  [/^Neither (\S+) nor the cluster has (\d+) keys? that the import had moved\..*$/, (source, count) => `导入迁移过的键中，有 ${count} 个既不在 ${source} 上也不在集群中。它们已过期、被删除或丢失。`],
+  [/^Copies of keys that (\S+) no longer has are saved in (.+), and then deleted\.$/s, (source, folder) => `${source} 上已不存在的键，其副本会先保存到 ${folder}，再被删除。`],
   [/^This move cannot be rolled back: (\S+) cannot load keys from (\S+), which is newer\.$/, (source, target) => `此迁移无法回滚：${target} 的版本较新，${source} 无法加载来自它的键。`],
   [/^(\S+) lacks modules that (\S+) has: (.+)\. A key of their types will stop the move\.$/, (target, source, names) => `${target} 缺少 ${source} 的这些模块：${names}。遇到这些类型的键时，迁移会停止。`],
   [/^Node (\S+) has (.+) left under maxmemory, and would get about (.+?B)\. It will evict keys \((\S+)\)\.$/, (node, free, size, policy) => `${node} 距 maxmemory 还剩 ${free}，却将收到约 ${size}。它会淘汰键（${policy}）。`],

@@ -37,7 +37,16 @@ export function keepLibrariesAside(libraries: readonly NamedCode[], folder: stri
 
 /** A folder for one attempt. In the folder of an earlier one, the values that it saves would hide the original ones. */
 export function unusedFolder(folder: string): string {
-  let path = folder
-  for (let attempt = 2; existsSync(path); attempt++) path = `${folder}-${attempt}`
-  return path
+  return folderOf(folder, usedFolders(folder).length + 1)
+}
+
+/** The folders of the attempts so far, in their order. */
+export function usedFolders(folder: string): string[] {
+  const used: string[] = []
+  while (existsSync(folderOf(folder, used.length + 1))) used.push(folderOf(folder, used.length + 1))
+  return used
+}
+
+function folderOf(folder: string, attempt: number): string {
+  return attempt === 1 ? folder : `${folder}-${attempt}`
 }

@@ -4,12 +4,11 @@ import type { TribListener } from '../event.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { TribRefusal } from '../refusal.ts'
-import { shellLine } from '../shell-line.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { KeyFile } from './backup-folder.ts'
-import { keepAside } from './keep-aside.ts'
 import { batchesOf, expiredWords, livingKeys } from './key-files.ts'
 import type { KeyOwners } from './key-owners.ts'
+import type { OverwrittenValues } from './overwritten-values.ts'
 import type { StoredKey } from './stored-key.ts'
 import { counted } from '../transcript/counted.ts'
 
@@ -19,8 +18,7 @@ export interface RestoreChoices {
   readonly onEvent: TribListener
   readonly signal?: AbortSignal | undefined
   readonly meter?: MoveMeter | undefined
-  /** Where values are saved before `replace` overwrites them. */
-  readonly asideFolder?: string | undefined
+  readonly overwritten?: OverwrittenValues | undefined
 }
 
 /** Restores keys at the nodes that serve their slots, and counts what became of them. */
@@ -30,7 +28,6 @@ export class KeyRestorer {
   keptCount = 0
   /** Keys that have expired since the backup. */
   endedCount = 0
-  private savedCount = 0
   private readonly owners: KeyOwners
   private readonly choices: RestoreChoices
 
@@ -61,9 +58,9 @@ export class KeyRestorer {
   }
 
   private tellOthers(): void {
-    const { endedCount, savedCount, choices: { onEvent, asideFolder } } = this
+    const { endedCount, choices: { onEvent, overwritten } } = this
     if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount) })
-    if (savedCount > 0) onEvent({ kind: 'note', text: `${counted(savedCount, 'key')} overwritten. To bring the former values back: ${shellLine(['restore', '--replace', this.owners.nodes[0]!.name, asideFolder!])}` })
+    overwritten?.tell(this.owners.nodes[0]!.name)
   }
 
   private async take(keys: readonly StoredKey[], database: number): Promise<void> {
@@ -73,7 +70,7 @@ export class KeyRestorer {
   }
 
   private async restoreAt(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
-    await this.saveOverwritten(node, keys)
+    if (this.choices.replace === true) await this.choices.overwritten?.save(node, keys.map(({ key }) => key))
     const replies = await node.sendAll(keys.map((key) => this.commandFor(key)), PATIENT_MS)
     const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
     const busyCount = replies.filter((reply) => reply.type === 'error' && reply.message.includes('BUSYKEY')).length
@@ -81,14 +78,6 @@ export class KeyRestorer {
     this.keyCount += replies.filter(({ type }) => type !== 'error').length
     if (refused?.type !== 'error') return
     throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${counted(this.keyCount, 'key')} had been restored by then. Remove the cause first.`])
-  }
-
-  private async saveOverwritten(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
-    const { replace, asideFolder, onEvent } = this.choices
-    if (replace !== true || asideFolder === undefined) return
-    const saved = await keepAside(node, keys.map(({ key }) => key), asideFolder)
-    if (this.savedCount === 0 && saved.length > 0) onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${asideFolder}` })
-    this.savedCount += saved.length
   }
 
   private commandFor({ key, dump, ttlMs, endsAtMs }: StoredKey): Bytes[] {

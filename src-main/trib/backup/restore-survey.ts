@@ -55,7 +55,7 @@ export class RestoreSurvey {
 
 /** A key in the wrong database is worse than none. */
 async function refuseMissingDatabase(owners: KeyOwners, database: number): Promise<void> {
-  for (const node of owners.nodes) {
+  for (const node of owners.nodes.flatMap((owner) => [owner, ...owners.replicasOf(owner)])) {
     if (await node.hasDatabase(database)) continue
     throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup holds keys of database ${database}, which node ${node.name} does not have, or not for this user. Nothing was restored.`, '      Valkey 9 has as many databases in a cluster as cluster-databases says.'])
   }

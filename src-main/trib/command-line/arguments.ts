@@ -183,6 +183,17 @@ export function moveSettings(options: ReadonlyMap<string, string>): MoveSettings
   }
 }
 
+const OPTION_OF_SETTING: Readonly<Record<keyof MoveSettings, string>> = {
+  migrateTimeoutMs: 'timeout', batchKeys: 'pipeline', replace: 'replace', keysPerSecond: 'throttle', moveBigKeys: 'move-big-keys', migration: 'migration', allowsEviction: 'allow-eviction',
+}
+
+/** Only the settings that the options name. Those that rule out an atomic migration give way if one is asked for. @throws UsageError */
+export function givenSettings(options: ReadonlyMap<string, string>): Partial<MoveSettings> {
+  const settings = moveSettings(options)
+  const given = Object.entries(settings).filter(([name]) => options.has(OPTION_OF_SETTING[name as keyof MoveSettings]))
+  return { ...(settings.migration === 'atomic' && { batchKeys: undefined, keysPerSecond: undefined }), ...Object.fromEntries(given) }
+}
+
 function migrationChoice(options: ReadonlyMap<string, string>): MigrationChoice | undefined {
   const text = options.get('migration')
   if (text === undefined) return undefined

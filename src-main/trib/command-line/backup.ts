@@ -29,12 +29,10 @@ export const restoreCommand: Subcommand = {
   seed: 'first',
   async run(session) {
     const { seed, folder } = seedAndFolder(session)
-    const request = session.changeRequest(seed)
+    const request = session.overwritingRequest(seed)
     await restore({
       ...request,
       journalFolder: session.has('journal-dir') ? request.journalFolder : writableJournalFolder(request),
-      // A script cannot answer, and its --replace is explicit. Nothing is lost by it, since the former values are saved.
-      confirm: session.hasTerminal ? request.confirm : undefined,
       folder,
       replace: session.has('replace'),
       isPartial: session.has('partial'),

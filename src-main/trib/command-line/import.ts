@@ -21,7 +21,7 @@ export const importCommand: Subcommand = {
     const from = options.get('from')
     if (from === undefined) throw new UsageError("trib import needs --from host:port, the server to import from")
     await importKeysFrom({
-      ...session.changeRequest(seedOperand(session.args)),
+      ...session.overwritingRequest(seedOperand(session.args)),
       source: nodeOperand(from),
       db: numberOption(options, 'from-db', 0, 100_000),
       copy: session.has('copy'),
@@ -38,7 +38,7 @@ async function importLive(session: TribSession): Promise<number> {
   if (from === undefined) throw new UsageError('trib import --live needs --from host:port, the server to import from, or --from-sentinel host:port')
   if (server !== undefined && sentinel !== undefined) throw new UsageError('Give --from or --from-sentinel, not both')
   await importLiveFrom({
-    ...session.changeRequest(seedOperand(session.args)),
+    ...session.overwritingRequest(seedOperand(session.args)),
     source: { address: nodeOperand(from), isSentinel: sentinel !== undefined, name: options.get('from-name'), db: numberOption(options, 'from-db', 0, 100_000) ?? 0 },
     replace: session.has('replace'),
   })

@@ -1,7 +1,7 @@
-import { listAllJournals, resumeOperation, rollBackOperation, type JournalState } from '../api.ts'
+import { listAllJournals, resumeOperation, rollBackOperation, type JournalPlace, type JournalState } from '../api.ts'
 import { rollbackEnd } from '../transcript/rollback-words.ts'
 import type { TribSession } from './session.ts'
-import { givenJournalPlace, moveSettings, UsageError } from './arguments.ts'
+import { givenJournalPlace, givenSettings, UsageError } from './arguments.ts'
 import * as option from './options.ts'
 import type { Subcommand } from './subcommand.ts'
 
@@ -16,8 +16,9 @@ export const resumeCommand: Subcommand = {
   async run(session) {
     const [operationId] = session.args.operands
     if (operationId === undefined) return showUnfinished(session)
-    await resumeOperation(operationId, runRequest(session))
-    session.onEvent({ kind: 'ok', text: `Operation ${operationId} is done.` })
+    const request = runRequest(session)
+    await resumeOperation(operationId, request)
+    session.onEvent({ kind: journalOf(operationId, request).verified?.isComplete === false ? 'note' : 'ok', text: `Operation ${operationId} is done.` })
     return 0
   },
 }
@@ -32,23 +33,26 @@ export const rollbackCommand: Subcommand = {
     if (operationId === undefined) throw new UsageError('trib rollback needs the name of an operation; `trib resume` lists them')
     const request = runRequest(session)
     await rollBackOperation(operationId, request)
-    const state = listAllJournals(request).find(({ header }) => header.operationId === operationId)!
-    session.onEvent(rollbackEnd(operationId, state.header.plan))
+    const { header, verified } = journalOf(operationId, request)
+    session.onEvent(rollbackEnd(operationId, header.plan, verified))
     return 0
   },
+}
+
+function journalOf(operationId: string, place: JournalPlace): JournalState {
+  return listAllJournals(place).find(({ header }) => header.operationId === operationId)!
 }
 
 function runRequest(session: TribSession): Parameters<typeof resumeOperation>[1] {
   session.stopAtSafePoints()
   const { options } = session.args
-  const changesSettings = MOVE_SETTINGS.some(({ name }) => options.has(name))
   return {
     ...session.access,
     sourceAccess: session.sourceAccess,
     sentinelAccess: session.sentinelAccess,
     askSwitchOver: session.askSwitchOver,
     ...givenJournalPlace(options, session.io.env),
-    settings: changesSettings ? moveSettings(options) : undefined,
+    changedSettings: givenSettings(options),
     onEvent: session.onEvent,
     signal: session.signal,
     restartNode: session.restartNode,

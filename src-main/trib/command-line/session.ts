@@ -116,6 +116,12 @@ export class TribSession {
     }
   }
 
+  /** For restores and imports. A script cannot answer, and its --replace is explicit. Nothing is lost by it, since the former values are saved. */
+  overwritingRequest(seed: NodeAddress): ChangeRequest {
+    const request = this.changeRequest(seed)
+    return this.hasTerminal ? request : { ...request, confirm: undefined }
+  }
+
   close(): void {
     this.stopListening()
   }

@@ -1,13 +1,16 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
+import { keySizes } from '../mover/big-keys.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
+import { RoomWatch } from '../preflight/room-watch.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readMovedKeys, type MovedBatch } from './moved-keys.ts'
-import type { SlotOwners } from './slot-owners.ts'
+import { SlotOwners } from './slot-owners.ts'
 
 /** How many of the keys that could not go back are named. */
 const MOST_NAMED = 10
@@ -21,15 +24,23 @@ export class BringBack {
   private readonly step: ImportKeysStep
   private readonly context: StepContext
   private readonly owners: SlotOwners
+  private readonly room: RoomWatch | undefined
   /** Nodes that have been shown to reach the source. */
   private readonly reaching = new Set<string>()
   private readonly left: string[] = []
 
-  constructor(source: TribNode, step: ImportKeysStep, owners: SlotOwners, context: StepContext) {
+  private constructor(source: TribNode, step: ImportKeysStep, owners: SlotOwners, room: RoomWatch | undefined, context: StepContext) {
     this.source = source
     this.step = step
     this.context = context
     this.owners = owners
+    this.room = room
+  }
+
+  /** @throws TribRefusal, ConnectFailure */
+  static async to(source: TribNode, step: ImportKeysStep, context: StepContext): Promise<BringBack> {
+    await context.verification?.watchServer(source)
+    return new BringBack(source, step, await SlotOwners.of(context), await RoomWatch.overServer(source, context.settings), context)
   }
 
   /** @throws TribRefusal that names the keys that stay in the cluster */
@@ -44,9 +55,18 @@ export class BringBack {
       isDone = count === 0
     }
     this.context.onEvent({ kind: 'note', text: `*** ${broughtCount} keys are back at ${this.source.name}` })
-    if (this.left.length === 0) return
+    if (this.left.length === 0) return this.verify(movedKeysPath)
     const more = this.left.length > MOST_NAMED ? [`    and ${this.left.length - MOST_NAMED} more`] : []
     throw new TribRefusal('BUSY_KEYS', [`*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`, ...this.left.slice(0, MOST_NAMED).map((key) => `    - ${key}`), ...more, 'Delete or rename each at one of the two, and roll back again.'])
+  }
+
+  /** Asks the server for every key that had left it. */
+  private async verify(movedKeysPath: string): Promise<void> {
+    const { source, context: { verification } } = this
+    let absentCount = 0
+    for await (const { keys, isSettled } of readMovedKeys(movedKeysPath)) if (isSettled) absentCount += keys.length - (await present(source, keys)).length
+    if (absentCount > 0) verification?.doubt(`Neither ${source.name} nor the cluster has ${counted(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`)
+    await verification?.watchServer(source)
   }
 
   /** @returns how many keys were moved back */
@@ -60,7 +80,11 @@ export class BringBack {
       // If a batch was cut short, a key at both places was never moved: the cluster had its own.
       if (isSettled) this.left.push(...[...busy].map(keyText))
       const free = here.filter((key) => !busy.has(key))
-      if (free.length > 0) count += await this.send(owner, ownerId, free)
+      while (free.length > 0) {
+        const some = free.splice(0, this.room?.mostKeysAtOnce ?? free.length)
+        await this.room?.admit(some.length, await keySizes(owner, some))
+        count += await this.send(owner, ownerId, some)
+      }
     }
     return count
   }

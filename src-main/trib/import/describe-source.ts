@@ -8,6 +8,8 @@ import type { MoveSettings } from '../mover/move-settings.ts'
 import type { SourcePlace } from '../plan/step.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
 import { noWayBackWarning, refusesDumpsOf } from '../preflight/readable.ts'
+import { fullNodeWarning } from '../preflight/room.ts'
+import { counted } from '../transcript/counted.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
@@ -40,12 +42,18 @@ interface SourceLook {
   readonly onEvent: TribListener
 }
 
+/** Undefined if nothing would be overwritten. */
+export function overwriteQuestion(keyCount: number): string | undefined {
+  return keyCount === 0 ? undefined : `Overwrite about ${counted(keyCount, 'key')}? (type 'yes' to accept): `
+}
+
 /**
  * Refuses a node of a cluster as the source, and a cluster that cannot take its keys. Says what becomes of its function libraries, and in a
  * dry run what else it has.
+ * @returns about how many keys of the cluster would be overwritten
  * @throws TribRefusal, ConnectFailure
  */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, onEvent }: SourceLook): Promise<void> {
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, onEvent }: SourceLook): Promise<number> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
@@ -53,11 +61,17 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
     const incoming = await IncomingKeys.for(owners)
     await incoming.addServer(node)
     await incoming.refuseUnfit(node.name, { settings, onEvent })
+    const full = await fullNodeWarning(node)
+    if (full !== undefined) onEvent({ kind: 'warning', text: full })
     if (isMove === true) await warnOfNoWayBack(node, owners.nodes, onEvent)
     await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
-    if (isDryRun !== true) return isLive === true ? undefined : await warnOfDatabases(node, onEvent)
-    onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
-    await warnOfSource(node, onEvent)
+    const overwrittenCount = replace ? incoming.presentCount : 0
+    if (overwrittenCount > 0) onEvent({ kind: 'warning', text: `The cluster has about ${counted(overwrittenCount, 'key')} of ${node.name} already. Their values are saved, and then overwritten.` })
+    if (isDryRun === true) {
+      onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
+      await warnOfSource(node, onEvent)
+    } else if (isLive !== true) await warnOfDatabases(node, onEvent)
+    return overwrittenCount
   } finally {
     node.close()
   }

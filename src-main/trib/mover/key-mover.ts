@@ -11,6 +11,7 @@ import { keepAside } from '../backup/keep-aside.ts'
 import { counted } from '../transcript/counted.ts'
 import { keySizes } from './big-keys.ts'
 import { compareBusyKeys } from './busy-keys.ts'
+import { FailoverGuard } from './failover-guard.ts'
 import { migrateCommand } from './migrate-command.ts'
 import { isGraceOver } from './stopping.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
@@ -90,8 +91,11 @@ export class KeyMover {
 
   private async migrate(batches: readonly (readonly Bytes[])[]): Promise<void> {
     if (!this.isReached) await this.reach(batches[0]!.slice(0, 1))
-    const replies = await this.ends.source.sendAll(batches.map((keys) => this.commandFor(keys, false)), this.replyTimeoutMs)
-    for (const [i, reply] of replies.entries()) if (reply.type === 'error') await this.settle(batches[i]!, reply.message)
+    const { commandsAtOnce } = await FailoverGuard.of(this.ends.target, this.context)
+    for (let at = 0; at < batches.length; at += commandsAtOnce) {
+      const errors = await this.sendAll(batches.slice(at, at + commandsAtOnce), false)
+      for (const [i, error] of errors.entries()) if (error !== undefined) await this.settle(batches[at + i]!, error)
+    }
   }
 
   /** Sends one key first, with a short timeout, because MIGRATE blocks the whole node while it waits. */
@@ -117,14 +121,20 @@ export class KeyMover {
 
   /** @returns the error reply, if any */
   private async send(keys: readonly Bytes[], replace: boolean): Promise<Bytes | undefined> {
-    const reply = await this.ends.source.send(this.commandFor(keys, replace), this.replyTimeoutMs)
-    return reply.type === 'error' ? reply.message : undefined
+    return (await this.sendAll([keys], replace))[0]
   }
 
-  private commandFor(keys: readonly Bytes[], replace: boolean): Bytes[] {
+  private async sendAll(batches: readonly (readonly Bytes[])[], replace: boolean): Promise<(Bytes | undefined)[]> {
+    const guard = await FailoverGuard.of(this.ends.target, this.context)
+    await guard.confirm()
+    const replies = await this.ends.source.sendAll(batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)), this.replyTimeoutMs)
+    return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))
+  }
+
+  private commandFor(keys: readonly Bytes[], replace: boolean, mostMs: number): Bytes[] {
     const { settings, access } = this.context
     // A big key that was let through needs the whole time.
-    const timeoutMs = this.isReached || settings.moveBigKeys ? settings.migrateTimeoutMs : Math.min(FIRST_TIMEOUT_MS, settings.migrateTimeoutMs)
+    const timeoutMs = this.isReached || settings.moveBigKeys ? mostMs : Math.min(FIRST_TIMEOUT_MS, mostMs)
     const { source, targetAddress } = this.ends
     return migrateCommand({ target: targetAddress, db: source.database, keys, timeoutMs, replace, credentials: access.credentials })
   }

@@ -20,10 +20,12 @@ const LEAST_KEYS = 1000
  * nodes there are. So the size adapts to what it costs here.
  */
 export class ChunkSize {
+  /** What the nodes' memory allows. */
+  mostSlots = Infinity
   private slots = FIRST_SLOTS
 
   get current(): number {
-    return this.slots
+    return Math.min(this.slots, this.mostSlots)
   }
 
   /** @param tookMs how long it took to open and hand over this many slots */

@@ -115,6 +115,13 @@ export async function sendInPortions(node: TribNode, commands: readonly (readonl
   return replies
 }
 
+/** Like `countKeys`, for a node that may be full. @throws TribRefusal, ConnectFailure */
+export async function countInPortions(node: TribNode, slots: readonly number[]): Promise<number[]> {
+  const counts: number[] = []
+  for (let at = 0; at < slots.length; at += PORTION_COMMANDS) counts.push(...(await countKeys(node, slots.slice(at, at + PORTION_COMMANDS))))
+  return counts
+}
+
 /** The text of a reply. @throws TribRefusal when it is an error */
 export function textOrRefuse(reply: RespValue, node: TribNode, command: string): Bytes {
   if (reply.type === 'error') throw commandFailed(node, command, reply)

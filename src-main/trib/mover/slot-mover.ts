@@ -11,8 +11,10 @@ import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { cancelDeadExports } from './atomic/dead-exports.ts'
 import { BigKeyWatch, keySizes, refuseBigKeys } from './big-keys.ts'
+import { ChunkLimit } from './chunk-limit.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
+import { FailoverGuard } from './failover-guard.ts'
 import { takeSlots, tellNewOwner, tellOthers } from './hand-over.ts'
 import { KeyMover } from './key-mover.ts'
 import { migrationAddress, refuseOldAuthentication } from './migration-address.ts'
@@ -21,11 +23,9 @@ import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
 import { countKeys, countSelected, keysInSlots, setSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
 import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
-import { tryTarget } from './target-probe.ts'
+import { refuseFullTarget, tryTarget } from './target-probe.ts'
 import { MOST_COPIED_BYTES } from './worth-copying.ts'
 
-/** A node announces each slot that it takes to all others. Those packets count as its memory, and it would evict keys for them. */
-const FEW_SLOTS = { current: 8 }
 /** How many keys of one slot are fetched at once. */
 const FETCH_KEYS = 4000
 const TRIM_MS = 60_000
@@ -58,7 +58,9 @@ export class SlotMover {
   private readonly watch: BigKeyWatch
   /** Undefined if the user set a batch size for MIGRATE, or if the nodes' clocks can't be compared. */
   private readonly copier: SlotCopier | undefined
+  private readonly guard: FailoverGuard
   private readonly chunkSize = new ChunkSize()
+  private isTargetTried = false
   private readonly sourceRun: string | undefined
   /** Slots that were partly moved before this began. */
   private halfMoved: ReadonlySet<number> = new Set()
@@ -69,7 +71,7 @@ export class SlotMover {
   private telling: Promise<void> = Promise.resolve()
   private finishing: Promise<void> = Promise.resolve()
 
-  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly sourceRun: string | undefined; readonly clockDifferenceMs: number | undefined }) {
+  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly guard: FailoverGuard; readonly sourceRun: string | undefined; readonly clockDifferenceMs: number | undefined }) {
     // A slot that is named twice would be copied twice at the same time.
     this.move = { ...move, slots: [...new Set(move.slots)] }
     this.context = context
@@ -77,9 +79,10 @@ export class SlotMover {
     this.target = target
     this.targetAddress = facts.targetAddress
     this.watch = facts.watch
+    this.guard = facts.guard
     this.sourceRun = facts.sourceRun
     const { onEvent, settings } = context
-    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
+    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, guard: facts.guard, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
   }
 
   /** @throws TribRefusal if the nodes can't do it, before anything has changed */
@@ -89,7 +92,7 @@ export class SlotMover {
     await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
     const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
-    return new SlotMover(move, context, source, target, { targetAddress, watch, sourceRun: runId, clockDifferenceMs: differenceMs })
+    return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), sourceRun: runId, clockDifferenceMs: differenceMs })
   }
 
   /** @throws TribRefusal; whatever the reason, the journal knows which slots were touched */
@@ -113,14 +116,17 @@ export class SlotMover {
   private async moveAll(): Promise<void> {
     const [counts] = await Promise.all([countKeys(this.source, this.move.slots), this.findHalfMoved()])
     this.context.meter.expect(counts.length, counts.reduce((sum, count) => sum + count, 0))
+    const limit = await ChunkLimit.of(this.target, this.context)
+    this.chunkSize.mostSlots = await limit.read()
     try {
-      for (const chunk of chunksOf(this.move.slots, counts, this.context.meter.memoryGuard === undefined ? this.chunkSize : FEW_SLOTS, () => this.context.meter.mostKeysPerSecond)) {
+      for (const chunk of chunksOf(this.move.slots, counts, this.chunkSize, () => this.context.meter.mostKeysPerSecond)) {
         await this.endIfStopped()
         const begun = await this.begin(chunk)
         await this.takeTurn(begun)
         this.finishing = this.finish(begun)
         // It is awaited with the next chunk. Until then its failure must not count as unhandled.
         this.finishing.catch(() => undefined)
+        this.chunkSize.mostSlots = await limit.read()
       }
       await this.finishing
       await this.endIfStopped()
@@ -188,8 +194,11 @@ export class SlotMover {
     const [slot] = slots
     // Where a node evicts, it would do so for a large probe. The memory guard watches the room there.
     if (slot === undefined || this.context.meter.memoryGuard !== undefined) return
+    if (this.isTargetTried) return refuseFullTarget(this.target, slot)
     const [keys = []] = await keysInSlots(this.source, [slot], [1])
-    if (keys[0] !== undefined) await tryTarget(this.source, this.target, slot, keys[0])
+    if (keys[0] === undefined) return
+    await tryTarget(this.source, this.target, slot, keys[0])
+    this.isTargetTried = true
   }
 
   /**
@@ -346,6 +355,8 @@ export class SlotMover {
    * told first and the target crashed, the slot would have no owner, and clients would be redirected in circles (redis#7116).
    */
   private async handOver(ours: readonly number[], all: readonly number[]): Promise<void> {
+    // A node that takes a slot raises its epoch. One that was replaced would win its whole shard back with that.
+    await this.guard.confirm()
     const atTarget = await takeSlots(this.target, ours, this.move.targetId)
     atTarget.forEach((error, i) => this.refuseError(error, this.target, ours[i]!))
     await tellNewOwner(all, this.move, this.context)

@@ -1,12 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { tagOf } from '../slot-tag.ts'
 import { TribRefusal } from '../refusal.ts'
-import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { PATIENT_MS } from './slot-commands.ts'
-
-/** Nobody reads the probe: it has expired before the reply arrives. */
-const PROBE_TTL_MS = 1
 
 /** Refusals of RESTORE that MIGRATE would get as well, and that don't go away by themselves: full memory, a newer payload, no disk. */
 const LASTING = /OOM|DUMP payload version|Bad data format|MISCONF|READONLY/
@@ -26,7 +22,7 @@ export function refuseTarget(target: Pick<TribNode, 'name'>, error: Bytes): Trib
 }
 
 /**
- * Restores a key of the source at the target, under another name in the same slot, where it expires at once. If the target refuses keys,
+ * Restores a key of the source at the target, under another name in the same slot, as one that has expired long ago: nothing is stored. If the target refuses keys,
  * this shows before the source opens the slot. The target must be importing the slot.
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
@@ -34,9 +30,21 @@ export async function tryTarget(source: TribNode, target: TribNode, slot: number
   const dump = await source.send(['DUMP', key], PATIENT_MS)
   // The key has expired since it was listed, or this user may not read it. MIGRATE will say more.
   if (dump.type !== 'bulk') return
-  const name = `slotscope:probe:{${tagOf(slot)}}`
-  const reply = await target.send(['RESTORE-ASKING', name, String(PROBE_TTL_MS), dump.bytes], PATIENT_MS)
-  if (reply.type === 'error' && isLastingRefusal(reply.message)) throw refuseTarget(target, reply.message)
-  // Looking up an expired key removes it.
-  while ((await whatIsThere(target, [name])).length > 0);
+  const error = await sendProbe(target, slot, dump.bytes)
+  if (isLastingRefusal(error)) throw refuseTarget(target, error)
+}
+
+/**
+ * The same without a value, so it only shows whether the target takes writes. Since 8.6, Redis counts a probe with a value as an expired key,
+ * and each of those could excuse a missing one.
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseFullTarget(target: TribNode, slot: number): Promise<void> {
+  const error = await sendProbe(target, slot, '')
+  if (isLastingRefusal(error) && !error.includes('payload')) throw refuseTarget(target, error)
+}
+
+async function sendProbe(target: TribNode, slot: number, dump: Bytes): Promise<Bytes> {
+  const reply = await target.send(['RESTORE-ASKING', `slotscope:probe:{${tagOf(slot)}}`, '1', dump, 'ABSTTL'], PATIENT_MS)
+  return reply.type === 'error' ? reply.message : ''
 }

@@ -6,7 +6,7 @@ import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
 import type { TribRefusal } from '../refusal.ts'
-import type { TribAccess } from '../trib-node.ts'
+import type { TribAccess, TribNode } from '../trib-node.ts'
 import type { Expectation } from '../verify/expectation.ts'
 import type { CopiedSlots, CopiesMark } from './journal-record.ts'
 import type { NodePool } from './node-pool.ts'
@@ -27,6 +27,12 @@ export interface OperationVerification extends MoveVerification {
   expectArrivals(expectation: Expectation): Promise<void>
   /** Call it when they have been sent. @returns false if they could not be fully verified @throws TribRefusal KEYS_MISSING */
   checkArrivals(): Promise<boolean>
+  /** Call it before and after work with a server outside the cluster. What that evicts meanwhile is reported. */
+  watchServer(server: TribNode): Promise<void>
+  /** @throws TribRefusal KEYS_MISSING if a node has evicted keys, and may not */
+  refuseEvictions(): Promise<void>
+  /** Warns, and keeps the operation from ending with `[OK]`. */
+  doubt(text: string): void
   /** Call it after the last step. @throws TribRefusal KEYS_MISSING */
   finish(): Promise<Verified>
 }

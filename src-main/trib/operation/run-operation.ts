@@ -33,6 +33,8 @@ export interface RunRequest extends TribAccess, JournalPlace {
   /** Aborting it stops the operation at the next safe point. */
   readonly signal?: AbortSignal | undefined
   readonly settings?: MoveSettings | undefined
+  /** For resume and rollback: these replace the journal's, and its other settings stay. */
+  readonly changedSettings?: Partial<MoveSettings> | undefined
   /** Replaces the one in the settings, and can be changed meanwhile. */
   readonly throttle?: Readonly<Throttle> | undefined
   readonly sourceAccess?: TribAccess | undefined
@@ -91,7 +93,7 @@ export async function runUnjournalled(plan: OperationPlan, request: Omit<RunRequ
 export async function resumeOperation(operationId: string, request: RunRequest): Promise<void> {
   const folder = folderOfJournal(request, operationId)
   const { header } = resumable(operationId, folder)
-  await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
+  await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = resumable(operationId, folder)
     if (past.isRollingBack) await refuseHalfUndone(past, context)
     const found = await noting(folder, operationId, () => preflightResume(past, context))
@@ -112,7 +114,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
 export async function rollBackOperation(operationId: string, request: RunRequest): Promise<void> {
   const folder = folderOfJournal(request, operationId)
   const { header } = reversible(operationId, folder)
-  await withCluster(header.plan, operationId, request.settings ?? header.settings, request, async (context) => {
+  await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = reversible(operationId, folder)
     const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)

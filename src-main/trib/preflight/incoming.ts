@@ -28,6 +28,8 @@ const SAMPLE_KEYS = 10_000
 
 /** The preflight of keys that come from outside the cluster, by a restore or an import. */
 export class IncomingKeys {
+  /** How many keys of a server the cluster has already. An estimate if the server has more than are sampled. */
+  presentCount = 0
   private readonly owners: KeyOwners
   private readonly shares: ReadonlyMap<TribNode, Share>
 
@@ -66,8 +68,9 @@ export class IncomingKeys {
         const dump = await source.send(['DUMP', keys[0]!.key], PATIENT_MS)
         if (dump.type === 'bulk') share.payloads.set(type, { type, dump: dump.bytes })
       }
-      if (share.room === undefined) continue
       const present = new Set(await whatIsThere(owner, own.map(({ key }) => key)))
+      this.presentCount += Math.round(scale * present.size)
+      if (share.room === undefined) continue
       for (const { key, sizeBytes } of own) if (!present.has(key)) share.sizeBytes += scale * (sizeBytes || usualBytes)
     }
   }

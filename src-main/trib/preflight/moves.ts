@@ -3,6 +3,7 @@ import { librariesIfListed, notIn } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { commonDialect } from '../mover/atomic/offered-dialect.ts'
+import { whyAskedForKeys } from '../mover/move-way.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { readNodeKeys } from '../node-keys.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -10,6 +11,7 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
+import { refuseForbiddenKeys } from './key-rights.ts'
 import { areAlike, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
 
@@ -44,7 +46,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkDatabases, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings))
     take(own, await checkTotal(target, own))
@@ -70,8 +72,14 @@ async function checkVersion({ source, target }: ComingMove, { migration }: MoveS
 }
 
 /** A client may write its first key to another database at any moment. */
-async function checkDatabases({ source }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+async function checkDatabases({ source, target }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+  await refuseMissingDatabases(source, target)
   return migration !== 'atomic' && (await source.hasManyDatabases()) ? { obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.` } : {}
+}
+
+async function checkRights({ source, target, slots }: ComingMove, settings: MoveSettings): Promise<Finding> {
+  if (whyAskedForKeys(settings) !== undefined || (await commonDialect(source, target)) === undefined) await refuseForbiddenKeys(source, target, slots)
+  return {}
 }
 
 /** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */

@@ -121,12 +121,17 @@ export async function refuseUnreadable(node: TribNode, payloads: readonly Payloa
 
 /**
  * A replica takes no probe, so the versions of RDB are compared. A server reads its own and earlier ones; Valkey 9 none of Redis's after 11.
- * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ * @throws TribRefusal, ConnectFailure
  */
-export async function refuseUnreadableAtReplica(replica: TribNode, payloads: readonly Payload[], sourceName: string): Promise<void> {
+export async function loadsAtReplica(replica: TribNode, payloads: readonly Payload[]): Promise<boolean> {
   const [own] = (await payloadsOf(replica, new Map())).map(({ dump }) => versionOf(dump))
   const isReadable = (version: number): boolean => own === undefined || version === own || version <= (own >= FIRST_VALKEY_VERSION ? LAST_SHARED_VERSION : own)
-  if (payloads.every(({ dump }) => isReadable(versionOf(dump)))) return
+  return payloads.every(({ dump }) => isReadable(versionOf(dump)))
+}
+
+/** @throws TribRefusal TARGET_REFUSES, ConnectFailure */
+export async function refuseUnreadableAtReplica(replica: TribNode, payloads: readonly Payload[], sourceName: string): Promise<void> {
+  if (await loadsAtReplica(replica, payloads)) return
   throw new TribRefusal('TARGET_REFUSES', [`[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`, '      It is older than the source: update it first, or choose another target.'])
 }
 

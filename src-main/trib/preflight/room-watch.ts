@@ -1,3 +1,4 @@
+import { roleOf } from '../import/live/find-source.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import type { MemoryGuard } from '../mover/move-meter.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
@@ -6,7 +7,7 @@ import { counted } from '../transcript/counted.ts'
 import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
-import { roomAt, type Room } from './room.ts'
+import { RESERVE_BYTES, roomAt, type Room } from './room.ts'
 
 const MOST_KEYS = 20
 /** Other sources may have a batch on its way to the same node. */
@@ -14,11 +15,11 @@ const BATCHES_UNDER_WAY = 3
 /** A value in a compact encoding may take this many times the memory at a node whose limits for such encodings are lower. */
 const COMPACT_GROWTH = 10
 const MOST_COMPACT_BYTES = 128_000
-/** For the buffers of connections and of the cluster bus. */
-const RESERVE_BYTES = 500_000
 /** For keys that are larger than those so far. */
 const MARGIN = 2
 const ADVICE = '      Raise maxmemory, or allow that with --allow-eviction.'
+
+type Servers = Pick<OperationContext['nodes'], 'get' | 'nameOf'>
 
 interface Look {
   readonly room: Room
@@ -27,22 +28,27 @@ interface Look {
 
 /** Watches nodes that would make room by evicting, and never say no. Batches are small, and stop while the next one would still fit. */
 export class RoomWatch implements MemoryGuard {
-  private readonly nodes: OperationContext['nodes']
+  private readonly nodes: Servers
   /** By node id. */
   private readonly atStart: ReadonlyMap<string, Look>
   private sentCount = 0
 
-  private constructor(nodes: OperationContext['nodes'], atStart: ReadonlyMap<string, Look>) {
+  private constructor(nodes: Servers, atStart: ReadonlyMap<string, Look>) {
     this.nodes = nodes
     this.atStart = atStart
   }
 
   /** Undefined if none of these nodes evicts, or if they may. */
-  static async over(nodeIds: readonly string[], { nodes, settings }: Pick<OperationContext, 'nodes' | 'settings'>): Promise<RoomWatch | undefined> {
+  static async over(nodeIds: readonly string[], { nodes, settings }: { readonly nodes: Servers; readonly settings: OperationContext['settings'] }): Promise<RoomWatch | undefined> {
     if (settings.allowsEviction === true) return undefined
     const looks = await Promise.all(nodeIds.map((nodeId) => unlessGone(async () => lookAt(await nodes.get(nodeId)))))
     const evicting = new Map(nodeIds.flatMap((nodeId, i) => (looks[i] === undefined ? [] : [[nodeId, looks[i]] as const])))
     return evicting.size === 0 ? undefined : new RoomWatch(nodes, evicting)
+  }
+
+  /** The same for a server outside the cluster. */
+  static overServer(server: TribNode, settings: OperationContext['settings']): Promise<RoomWatch | undefined> {
+    return RoomWatch.over([server.name], { nodes: { get: async () => server, nameOf: (name) => name }, settings })
   }
 
   get mostKeysAtOnce(): number {
@@ -68,5 +74,5 @@ export class RoomWatch implements MemoryGuard {
 /** Undefined for a node that does not evict, as a replica doesn't. */
 async function lookAt(node: TribNode): Promise<Look | undefined> {
   const room = await roomAt(node)
-  return room?.evicts === true && (await node.view()).myself.role !== 'replica' ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) } : undefined
+  return room?.evicts === true && (await roleOf(node)).primary === undefined ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) } : undefined
 }

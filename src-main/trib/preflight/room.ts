@@ -20,6 +20,8 @@ export interface Room {
 
 /** Only nodes with a limit are measured, so this may be generous. */
 const MEASURED_KEYS = 10_000
+/** For the buffers of connections and of the cluster bus. */
+export const RESERVE_BYTES = 500_000
 
 /** Undefined if the node has no `maxmemory`, or doesn't say: see `unknownRoom`. @throws ConnectFailure */
 export async function roomAt(node: TribNode): Promise<Room | undefined> {
@@ -32,6 +34,12 @@ export async function roomAt(node: TribNode): Promise<Room | undefined> {
 /** A warning if this user may not ask a node how much room it has. @throws ConnectFailure */
 export async function unknownRoom(node: TribNode): Promise<string | undefined> {
   return (await memoryFacts(node)) === undefined ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.` : undefined
+}
+
+/** A warning for a node that has no room even for trib's connections and the packets of a move. @throws ConnectFailure */
+export async function fullNodeWarning(node: TribNode): Promise<string | undefined> {
+  const room = await roomAt(node)
+  return room?.evicts === true && room.freeBytes < RESERVE_BYTES ? `${node.name} is full, and may evict a few keys for the buffers of trib's connections, also in a dry run.` : undefined
 }
 
 /** By the names of INFO memory. */

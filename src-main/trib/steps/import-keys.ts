@@ -1,6 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { least } from '../../engine/extremes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { keyText } from '../transcript/key-text.ts'
+import { overwrittenByImport, type OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { BringBack } from '../import/bring-back.ts'
@@ -10,6 +12,7 @@ import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
+import { FailoverGuard } from '../mover/failover-guard.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
@@ -51,9 +54,10 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     const source = await connectSource(step, context.sourceAccess)
     try {
       if (step.replace) context.onEvent({ kind: 'warning', text: 'What --replace has overwritten in the cluster does not come back.' })
-      await new BringBack(source, step, await SlotOwners.of(context), context).all(step.movedKeysPath)
+      await (await BringBack.to(source, step, context)).all(step.movedKeysPath)
       const libraries = await librariesToCarry(source, () => undefined)
       if (libraries.size > 0) context.onEvent({ kind: 'warning', text: `Function libraries that were copied stay in the cluster: ${[...libraries.keys()].join(', ')}` })
+      overwrittenByImport(context)?.tell(context.nodes.nameOf(context.nodes.primaryIds[0]!))
       removeMovedKeys(step.movedKeysPath)
     } finally {
       source.close()
@@ -75,6 +79,7 @@ class ImportRun {
   private readonly context: StepContext
   private readonly owners: SlotOwners
   private readonly moved: MovedKeys | undefined
+  private readonly overwritten: OverwrittenValues | undefined
   private readonly failures: Failure[] = []
   /** Keys that an earlier process has copied. */
   private readonly copiedBefore = new Set<Bytes>()
@@ -89,9 +94,11 @@ class ImportRun {
     this.context = context
     this.owners = owners
     this.moved = moved
+    this.overwritten = overwrittenByImport(context)
   }
 
   async all(): Promise<void> {
+    await this.context.verification?.watchServer(this.source)
     await this.recall()
     await this.prepare()
     const keyCount = await this.source.databaseSize()
@@ -101,7 +108,9 @@ class ImportRun {
       this.refuseStopped()
       for (const some of this.context.meter.portions(keys.filter((key) => !this.copiedBefore.has(key)))) await this.importBatch(some)
     }
+    this.overwritten?.tell(this.context.nodes.nameOf(this.owners.nodeIds[0]!))
     this.refuseFailures(keyCount)
+    await this.context.verification?.watchServer(this.source)
     await this.context.verification?.checkArrivals()
   }
 
@@ -132,24 +141,26 @@ class ImportRun {
     else this.movedBefore.push(key)
   }
 
-  /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
   private async importBatch(keys: readonly Bytes[]): Promise<void> {
     if (keys.length === 0) return
     await this.context.meter.admit(keys.length, this.context.signal, () => keySizes(this.source, keys))
     this.refuseStopped()
     const targets = keys.map((key) => this.owners.ownerOf(key))
-    const commands = keys.map((key, i) =>
-      migrateCommand({
-        target: this.context.nodes.planOf(targets[i]!),
-        keys: [key],
-        timeoutMs: this.context.settings.migrateTimeoutMs,
-        copy: this.step.copy,
-        replace: this.replaces(key),
-        credentials: this.context.access.credentials,
-      }),
-    )
+    for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.save(await this.context.nodes.get(ownerId), own)
+    const guards = await Promise.all([...new Set(targets)].map(async (ownerId) => FailoverGuard.of(await this.context.nodes.get(ownerId), this.context)))
+    const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))
+    for (let at = 0; at < keys.length; at += atOnce) {
+      await Promise.all(guards.map((guard) => guard.confirm()))
+      await this.migrate(keys.slice(at, at + atOnce), targets.slice(at, at + atOnce), least(guards.map(({ timeoutMs }) => timeoutMs)))
+    }
+  }
+
+  /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
+  private async migrate(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<void> {
+    const { nodes, access: { credentials }, settings } = this.context
+    const commands = keys.map((key, i) => migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key), credentials }))
     this.moved?.sent(keys)
-    const replies = await this.source.sendAll(commands, this.context.settings.migrateTimeoutMs * 2)
+    const replies = await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
     const stayed: Bytes[] = []
     const unheardOf: Bytes[] = []
     for (const [i, reply] of replies.entries()) {

@@ -10,9 +10,10 @@ import { turnRound } from '../mover/turn-round.ts'
 import { waitUntilReady } from '../mover/wait-until-ready.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
+import { rangesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { becomePrimaryAgain } from './become-primary.ts'
 
@@ -62,7 +63,18 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     // If the source has become a replica of the target, it is made a primary again below.
     const ends = present.sourceId === present.targetId ? { sourceId: step.sourceId, targetId: present.targetId } : present
     await failAfterSplits(await clearMoves(step, ends, context), () => moveBack(touched, ends, context))
+    await doubtSlotsElsewhere(touched, ends, context)
   },
+}
+
+/** After a failover, or a move by somebody else, a third node may serve slots that were to go back. */
+async function doubtSlotsElsewhere(touched: readonly number[], { sourceId, targetId }: Ends, { nodes, verification }: StepContext): Promise<void> {
+  const { lines } = await (await nodes.get(sourceId)).view()
+  const wanted = new Set(touched)
+  for (const { nodeId, slotRanges } of lines.filter((line) => line.nodeId !== sourceId && line.nodeId !== targetId)) {
+    const slots = slotsOf(slotRanges).filter((slot) => wanted.has(slot))
+    if (slots.length > 0) verification?.doubt(`Slots ${rangesText(rangesOf(slots))} did not go back to ${nodes.nameOf(sourceId)}: ${nodes.nameOf(nodeId)} serves them.`)
+  }
 }
 
 /** Ends the migrations, and clears the copies, that an earlier process has left. */

@@ -1,8 +1,8 @@
 import { filesToRestore } from '../backup/files-to-restore.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
-import { unusedFolder } from '../backup/keep-aside.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
 import { librariesToRestore } from '../backup/library-file.ts'
+import { OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
@@ -12,14 +12,14 @@ import { keysOfFiles } from '../verify/coming-keys.ts'
 export const restoreKeys: StepSpec<RestoreKeysStep> = {
   async perform(step, context) {
     const { onEvent, signal, meter, verification } = context
-    const asideFolder = context.asideFolder && unusedFolder(context.asideFolder)
+    const overwritten = context.asideFolder === undefined ? undefined : new OverwrittenValues(context.asideFolder, onEvent)
     // What is left out of the folder was named when the restore was planned.
     const files = filesToRestore(step, () => undefined)
     const wanted = await librariesToRestore(step.folder, files, () => undefined)
-    const libraries = await carryLibraries(wanted, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder })
+    const libraries = await carryLibraries(wanted, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder: overwritten?.folder })
     await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replace: step.replace, libraries })
     meter.expect(0, step.keyCount)
-    const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, asideFolder })
+    const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, overwritten })
     await restorer.restoreFiles(step.folder, files)
     onEvent({ kind: (await verification?.checkArrivals()) === true ? 'ok' : 'note', text: restorer.summary })
   },

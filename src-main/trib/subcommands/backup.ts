@@ -60,7 +60,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     onEvent(checkedEvent(checked))
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
-    onEvent({ kind: checked.doubtfulCount === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })
+    onEvent({ kind: checked.doubtfulCount + checked.evictedCount === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })
     return { keyCount }
   } catch (error) {
     throw namedIncomplete(asRefusal(error), folder)
@@ -69,8 +69,9 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   }
 }
 
-function checkedEvent({ keyCount, slotCount, doubtfulCount }: CheckedBackup): TribEvent {
+function checkedEvent({ keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup): TribEvent {
   const readBack = `${counted(keyCount, 'key')} in ${counted(slotCount, 'slot')} read back from the files`
+  if (evictedCount > 0) return { kind: 'warning', text: `Not fully verified: ${readBack}. The servers evicted ${counted(evictedCount, 'key')} meanwhile, which may be missing.` }
   if (doubtfulCount === 0) return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
   return { kind: 'warning', text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.` }
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { formatAddress } from '../../explorer/address.ts'
 import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import { findSource, type WantedSource } from '../import/live/find-source.ts'
-import { lookAtSource } from '../import/describe-source.ts'
+import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import { LiveSource } from '../import/live/live-source.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
 
@@ -26,11 +26,11 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     const source = await findSource(request.source, access)
     if (source.sentinels !== undefined)
       onEvent({ kind: 'step', text: `The sentinels say that ${formatAddress(source)} is the primary of ${source.sentinels.name}.` })
-    await lookAtSource(source, view, { ...request, isLive: true })
+    const overwrittenCount = await lookAtSource(source, view, { ...request, isLive: true })
     // Refuses a server that can't tell its changes, before there is a journal.
     ;(await LiveSource.open(source, access, { onEvent, signal: request.signal })).close()
     const recordPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.copies`)
     const step: ImportLiveStep = { do: 'import-live', source, replace: request.replace === true, recordPath }
-    return carryOut(view, { kind: 'import', steps: [step] }, request)
+    return carryOut(view, { kind: 'import', steps: [step], question: overwriteQuestion(overwrittenCount) }, request)
   })
 }

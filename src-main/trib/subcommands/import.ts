@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { formatAddress } from '../../explorer/address.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
-import { lookAtSource } from '../import/describe-source.ts'
+import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 
 export interface ImportRequest extends ChangeRequest {
@@ -25,7 +25,7 @@ export function importKeysFrom(request: ImportRequest): Promise<ChangeOutcome> {
     onEvent({ kind: 'step', text: 'Connecting to the source Redis instance' })
     const movedKeysPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.keys`)
     const step: ImportKeysStep = { do: 'import-keys', host: source.host, port: source.port, db: request.db ?? 0, copy: request.copy === true, replace: request.replace === true, movedKeysPath }
-    await lookAtSource(step, view, { ...request, isMove: !step.copy })
-    return carryOut(view, { kind: 'import', steps: [step], question: undefined }, request)
+    const overwrittenCount = await lookAtSource(step, view, { ...request, isMove: !step.copy })
+    return carryOut(view, { kind: 'import', steps: [step], question: overwriteQuestion(overwrittenCount) }, request)
   })
 }

@@ -71,7 +71,7 @@ export class Arrivals {
     // Outside a cluster, one command may remove keys of any number of slots.
     const isExcused = judged.outcome === 'failed' && judged.changed.length + judged.lostLibraries.length === 0 && atSource !== undefined && atSource.since.deletes + atSource.since.flushes > 0
     const verdict = isExcused ? { ...judged, outcome: 'unsure' as const } : judged
-    return { evidence, verdict, arrived: { ...this.facts, isComplete: verdict.outcome === 'verified', absentCount: verdict.fewerCount } }
+    return { evidence, verdict, arrived: { ...this.facts, isComplete: verdict.outcome === 'verified' && (verdict.fewerCount === 0 || verdict.activity.evicted === 0), absentCount: verdict.fewerCount } }
   }
 
   private async sourceActivity(): Promise<NodeActivity | undefined> {

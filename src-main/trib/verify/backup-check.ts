@@ -2,7 +2,7 @@ import { keySlot } from '../../engine/key-slot.ts'
 import { readKeyFile } from '../backup/key-files.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { countsBySlot } from '../key-sample.ts'
-import { countKeys } from '../mover/slot-commands.ts'
+import { countInPortions } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
 import { readActivity } from './activity.ts'
@@ -16,6 +16,7 @@ export interface CheckedBackup {
   readonly slotCount: number
   /** How many keys the files have fewer than the servers, if their counters don't show that clients or expiry are the cause. */
   readonly doubtfulCount: number
+  readonly evictedCount: number
 }
 
 interface Counted {
@@ -38,7 +39,7 @@ export class BackupCheck {
     return new BackupCheck(await Promise.all(primaries.map(async (primary) => {
       const reading = await readActivity(primary.node)
       const slots = slotsOf(primary.myself.slotRanges)
-      return { primary, activity: reading && firstReading(primary.node.name, reading), bySlot: countsBySlot(slots, await countKeys(primary.node, slots)) }
+      return { primary, activity: reading && firstReading(primary.node.name, reading), bySlot: countsBySlot(slots, await countInPortions(primary.node, slots)) }
     })))
   }
 
@@ -50,7 +51,7 @@ export class BackupCheck {
     const evidence: Evidence = { before: snapshotOf(after.flatMap(({ bySlot }) => [...bySlot])), after: snapshotOf([...saved]), found: [], activity: activity.length === after.length ? activity : [], nowMs: Date.now() }
     const verdict = judge(evidence)
     if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))
-    return { keyCount: keyCountOf(evidence.after), slotCount: saved.size, doubtfulCount: verdict.outcome === 'unsure' ? verdict.fewerCount : 0 }
+    return { keyCount: keyCountOf(evidence.after), slotCount: saved.size, doubtfulCount: verdict.outcome === 'unsure' ? verdict.fewerCount : 0, evictedCount: verdict.activity.evicted }
   }
 }
 
@@ -65,7 +66,7 @@ async function countLines(folder: string, files: readonly string[]): Promise<Map
 /** Keys that went meanwhile need not be in the files, so a slot that seems to lack some is counted again. */
 async function countAgain({ primary, activity, bySlot }: Counted, saved: ReadonlyMap<number, number>): Promise<Counted> {
   const short = [...bySlot].filter(([slot, count]) => count > (saved.get(slot) ?? 0))
-  const now = await countKeys(primary.node, short.map(([slot]) => slot))
+  const now = await countInPortions(primary.node, short.map(([slot]) => slot))
   const reading = await readActivity(primary.node)
   const least = short.map(([slot, count], i) => [slot, Math.min(count, now[i]!)] as const)
   return { primary, activity: activity && reading && withReading(activity, reading, false), bySlot: new Map([...bySlot, ...least]) }

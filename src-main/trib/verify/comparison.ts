@@ -108,7 +108,7 @@ export class Comparison {
       const found = await findKeys(holders, given.before.sample)
       const judged = async (nodeIds?: readonly string[]): Promise<Compared> => {
         await this.readCounters(nodeIds)
-        const evidence = { ...given, after, found, activity: [...this.log.values()], nowMs: Date.now(), mayOverwrite: this.scope.mayOverwrite }
+        const evidence = { ...given, after, found, activity: [...this.log.values()], nowMs: Date.now(), mayOverwrite: this.scope.mayOverwrite, changesPrimaries: this.scope.changesPrimaries }
         return { evidence, verdict: judge(evidence) }
       }
       const first = await judged(firstIds)

@@ -32,11 +32,11 @@ export function verifiedOf({ before, after, found, activity: nodes }: Evidence, 
 }
 
 /** What is wrong, for a verdict that has failed. */
-export function failureLines({ before, after, activity: nodes, strays }: Evidence, verdict: Verdict): string[] {
+export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
+  const { before, after, activity: nodes, strays } = evidence
   const { hasLostKeys, fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } = verdict
   const earlier = new Map(strays === 'none' ? [] : before.nodes.map((node) => [node.nodeId, node]))
   const stranding = after.nodes.filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0)).map(({ name }) => name)
-  const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] => nodes.filter(holds).map(({ name }) => `${name} ${words}`)
   const facts = [
     hasLostKeys && `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
     strandedCount > 0 && `${counted(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
@@ -45,11 +45,20 @@ export function failureLines({ before, after, activity: nodes, strays }: Evidenc
     lostLibraries.length > 0 && `Function libraries are gone: ${lostLibraries.map(keyText).join(', ')}.`,
     hasLostKeys && missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
     hasLostKeys && nodes.length > 0 && `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
+    ...disturbanceLines(evidence),
+  ].filter((line) => line !== false)
+  return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))
+}
+
+/** What has happened to the nodes that may have cost keys. */
+export function disturbanceLines({ activity: nodes }: Evidence): string[] {
+  const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] => nodes.filter(holds).map(({ name }) => `${name} ${words}`)
+  return [
     ...where(({ since }) => since.streamErrors > 0, 'could not load all that it was sent: see its log.'),
     ...where(({ since, wasPrimary }) => wasPrimary && since.flushes > 0, 'was flushed meanwhile.'),
     ...where(({ hasRestarted }) => hasRestarted, 'was restarted meanwhile.'),
-  ].filter((line) => line !== false)
-  return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))
+    ...where(({ startedAsPrimary, wasPrimary }) => wasPrimary && !startedAsPrimary, 'has taken over from its master meanwhile.'),
+  ]
 }
 
 function slotsText(slots: readonly number[]): string {

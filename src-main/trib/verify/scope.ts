@@ -11,6 +11,7 @@ export interface VerifiedScope extends SnapshotScope {
   readonly successorIds: readonly string[]
   /** Whether keys come from outside, and may replace those that are there. */
   readonly mayOverwrite: boolean
+  readonly changesPrimaries?: boolean | undefined
 }
 
 export const SAMPLE_SIZE = 1000
@@ -21,7 +22,7 @@ export function scopeOf({ kind, nodes, steps }: OperationPlan): VerifiedScope | 
   const moves = steps.filter((step) => step.do === 'move-slots')
   const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
   const mayOverwrite = steps.some((step) => FROM_OUTSIDE.has(step.do))
-  const scope = { sampleSize: SAMPLE_SIZE, successorIds, mayOverwrite }
+  const scope = { sampleSize: SAMPLE_SIZE, successorIds, mayOverwrite, changesPrimaries: successorIds.length > 0 || kind === 'restart' }
   const everybody = nodes.map(({ nodeId }) => nodeId)
   if (mayOverwrite || kind === 'restart') return { ...scope, nodeIds: everybody }
   if (successorIds.length > 0) return { ...scope, nodeIds: [...successorIds, ...moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId])] }

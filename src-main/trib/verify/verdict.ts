@@ -20,6 +20,8 @@ export interface Evidence {
   readonly strays?: 'none' | 'any' | undefined
   /** The operation itself writes keys of these names, so they may have another type or expiry. */
   readonly mayOverwrite?: boolean | undefined
+  /** The operation itself lets replicas take over, or restarts nodes. */
+  readonly changesPrimaries?: boolean | undefined
 }
 
 export interface Verdict {
@@ -48,7 +50,7 @@ const EXPIRY_SLACK_MS = 60_000
 const DUE_SLACK_MS = 1000
 /** Without the servers' counters, clients are believed to have removed up to this share of the keys. */
 const BLIND_SHARE = 0.1
-const SHAKEN_SHARE = 0.25
+const DISTURBED_SHARE = 0.25
 /** If this share of a type's sample is gone, enough deleting commands don't prove that they were the cause. */
 const SUSPECT_SHARE = 0.5
 const SUSPECT_KEYS = 5
@@ -109,15 +111,23 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
   // A key whose time had not come can only have expired if a client has changed that time.
   const shortened = activity.overwrites + activity.rareRemovals > 0 ? activity.expired : 0
   const expired = Math.max(activity.expired, due.sure)
-  if (missing.length <= removed + shortened && fewerCount <= removed + expired) return isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
+  if (missing.length <= removed + shortened && fewerCount <= removed + expired) {
+    // Deleting commands may have found nothing to delete, so they prove little where there is a likelier cause.
+    const deletedCount = Math.max(missing.length, fewerCount - expired) - activity.evicted
+    if (deletedCount <= 0 || !isDisturbed(evidence) || evidence.changesPrimaries === true) return isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
+    return deletedCount <= mostDoubt(evidence) + due.possible ? 'unsure' : 'failed'
+  }
   const doubt = Math.min(doubtOf(shortfalls, evidence.activity, activity), mostDoubt(evidence))
   return missing.length <= removed + shortened + doubt && fewerCount <= removed + activity.expired + due.possible + doubt ? 'unsure' : 'failed'
 }
 
 /** After a restart, a flush or a failover, a large loss is far more likely their doing than that of a few commands. */
-function mostDoubt({ before, activity, isPartial }: Evidence): number {
-  const isShaken = activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
-  return isShaken && isPartial !== true ? SHAKEN_SHARE * keyCountOf(before) + SUSPECT_KEYS : Infinity
+function mostDoubt(evidence: Evidence): number {
+  return isDisturbed(evidence) && evidence.isPartial !== true ? DISTURBED_SHARE * keyCountOf(evidence.before) + SUSPECT_KEYS : Infinity
+}
+
+function isDisturbed({ activity }: Evidence): boolean {
+  return activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
 }
 
 /** How many keys clients may have removed beyond one for each command. */

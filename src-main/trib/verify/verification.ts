@@ -9,13 +9,16 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { TribRefusal } from '../refusal.ts'
 import { counted } from '../transcript/counted.ts'
+import type { TribNode } from '../trib-node.ts'
 import { unusedFolder } from '../backup/keep-aside.ts'
 import { Arrivals } from './arrivals.ts'
 import { loadBaseline, removeBaseline, saveBaseline } from './baseline.ts'
 import { Comparison, type Compared } from './comparison.ts'
+import { EvictionWatch } from './eviction-watch.ts'
 import type { Expectation } from './expectation.ts'
 import { chooseFirstBatch, saveFirstBatch } from './first-batch.ts'
-import { failureLines, failureReport, verifiedOf } from './report.ts'
+import { shardMembers, unlessGone } from './holders.ts'
+import { disturbanceLines, failureLines, failureReport, verifiedOf } from './report.ts'
 import { scopeOf, type VerifiedScope } from './scope.ts'
 
 export interface VerificationRequest {
@@ -62,6 +65,8 @@ class Verification implements OperationVerification {
   /** By the lowest slot of each. */
   private readonly firstBatches = new Map<number, FirstBatch>()
   private readonly movedSlots = new Map<string, number[]>()
+  private readonly others = new EvictionWatch()
+  private hasDoubts = false
   private arrivals: Arrivals | undefined
   private arrived: Arrived | undefined
   private writtenOffCount = 0
@@ -95,6 +100,7 @@ class Verification implements OperationVerification {
     verification.writtenOffCount = kept?.writtenOffCount ?? 0
     if (kept?.failedCount !== undefined) await verification.reviewFailure()
     verification.evictedEarlier = verification.comparison.activity
+    await verification.watchOtherShards()
     verification.save(false)
     return verification
   }
@@ -140,12 +146,25 @@ class Verification implements OperationVerification {
   }
 
   async checkArrivals(): Promise<boolean> {
-    await this.comparison.readCounters()
-    for (const nodeId of this.scope.nodeIds) this.refuseEviction(nodeId, 'keys')
+    await this.refuseEvictions()
     const compared = await this.arrivals!.compare(this.comparison.activity, this.scope, this.context)
     if (!this.request.acceptsMissingKeys) this.refuseLoss(compared)
     this.arrived = compared.arrived
     return compared.arrived.isComplete
+  }
+
+  watchServer(server: TribNode): Promise<void> {
+    return this.others.look(server)
+  }
+
+  async refuseEvictions(): Promise<void> {
+    await this.comparison.readCounters()
+    for (const nodeId of this.scope.nodeIds) this.refuseEviction(nodeId, 'keys')
+  }
+
+  doubt(text: string): void {
+    this.hasDoubts = true
+    this.context.onEvent({ kind: 'warning', text })
   }
 
   async finish(): Promise<Verified> {
@@ -156,14 +175,25 @@ class Verification implements OperationVerification {
     for (const slot of this.firstBatches.keys()) this.dropFirstBatch(slot)
     // A rollback may have brought them back.
     if (this.givenUp !== undefined && countOf((await this.givenUp.comparison.compareAll()).verdict) === 0) this.writtenOffCount -= this.givenUp.count
+    await this.watchOtherShards()
+    for (const { name, count } of this.others.evictions) this.doubt(`${name} has evicted ${counted(count, 'key')} meanwhile.`)
+    if (compared.verdict.outcome === 'unsure') for (const text of disturbanceLines(compared.evidence)) this.doubt(text)
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
-    return this.arrived === undefined ? verified : { ...verified, isComplete: verified.isComplete && this.arrived.isComplete, arrived: this.arrived }
+    return { ...verified, isComplete: verified.isComplete && !this.hasDoubts && this.arrived?.isComplete !== false, ...(this.arrived && { arrived: this.arrived }) }
   }
 
   /** Call it when the process stops working on the operation. The snapshot is kept for as long as that can be resumed or rolled back. */
   close(outcome: 'done' | 'rolled-back' | 'unfinished'): void {
     if (outcome === 'unfinished' || (outcome === 'done' && canBeUndoneLater(this.request.plan))) this.save(true)
     else removeBaseline(pathOf(this.request, 'json'))
+  }
+
+  /** They hear of every slot that changes hands, and may evict for those packets. */
+  private async watchOtherShards(): Promise<void> {
+    const { nodes } = this.context
+    const compared = shardMembers(nodes, this.scope.nodeIds)
+    const others = this.scope.sampledSlots === undefined ? [] : nodes.primaryIds.filter((nodeId) => !compared.includes(nodeId))
+    await Promise.all(others.map((nodeId) => unlessGone(async () => this.others.look(await nodes.get(nodeId)))))
   }
 
   /** The keys may have been restored since. If not, only the user can decide to go on without them. */

@@ -4,8 +4,8 @@ import type { ServerKind, TestNode } from '../../support/redis-nodes.ts'
 import { TribCluster } from '../trib-cluster.ts'
 
 /** Three primaries, which end with the test. */
-export async function threePrimaries(kinds: ServerKind | readonly ServerKind[], spare = 0) {
-  const cluster = await TribCluster.start(kinds, { primaries: 3, spare })
+export async function threePrimaries(kinds: ServerKind | readonly ServerKind[], spare = 0, extra: readonly string[] = []) {
+  const cluster = await TribCluster.start(kinds, { primaries: 3, spare, extra })
   onTestFinished(() => cluster.stop())
   return { cluster, source: cluster.nodes[0]!, target: cluster.nodes[1]! }
 }

@@ -4,14 +4,17 @@ import { clockDifferenceMs } from '../../mover/clock-difference.ts'
 import { refuseTarget, isLastingRefusal } from '../../mover/target-probe.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
-import type { CopyOutcome } from '../../safe-deletion.ts'
+import { whatIsThere, type CopyOutcome } from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import type { TribNode } from '../../trib-node.ts'
+import { readActivity } from '../../verify/activity.ts'
 import { SlotOwners } from '../slot-owners.ts'
-import { infoOf } from './info-of.ts'
 
 /** The nodes that serve the keys now. They may change while an import runs for days. */
 export class ClusterSide {
+  /** Between the first call of `hasChanged` and the last. */
+  hasEvicted = false
+  private evictedCount = Infinity
   private readonly context: StepContext
   private owners: SlotOwners
   private signature = ''
@@ -35,15 +38,25 @@ export class ClusterSide {
   }
 
   /**
-   * Whether another node serves a slot than at the last call, or a node was restarted. Then copies may be lost that it had not passed on to
-   * its replicas.
+   * Whether another node serves a slot than at the last call, or a node was restarted or flushed. Then copies may be lost.
    */
   async hasChanged(): Promise<boolean> {
     await this.lookAgain()
-    const runs = await Promise.all((await this.nodes()).map(async (node) => (await infoOf(node, 'server')).get('run_id') ?? ''))
+    const readings = await Promise.all((await this.nodes()).map(readActivity))
+    const runs = readings.map((reading) => `${reading?.runId} ${reading?.activity.flushes}`)
+    const evictedCount = readings.reduce((sum, reading) => sum + (reading?.activity.evicted ?? 0), 0)
+    this.hasEvicted ||= evictedCount > this.evictedCount
+    this.evictedCount = evictedCount
     const before = this.signature
     this.signature = [this.owners.signature, ...runs].join()
     return this.signature !== before
+  }
+
+  /** @throws TribRefusal, ConnectFailure */
+  async countPresent(keys: readonly Bytes[]): Promise<number> {
+    let count = 0
+    for (const [ownerId, own] of Map.groupBy(keys, (key) => this.owners.ownerOf(key))) count += (await whatIsThere(await this.context.nodes.get(ownerId), own)).length
+    return count
   }
 
   /** Asks the nodes again who serves what. */

@@ -20,6 +20,7 @@ type Line =
   | readonly ['library', mark: string]
   | readonly ['open']
   | readonly ['switched']
+  | readonly ['emptied', boolean]
 
 const LINE_KEYS = 1000
 /** The file is written anew when it has this many entries more than keys. */
@@ -41,6 +42,8 @@ export class CopyRecord {
   oldSettings: OldSetting[] = []
   /** Everything is in the cluster, and the source takes no more writes. */
   isSwitched = false
+  /** The import has stopped because the source had lost most of its keys. Whoever resumes it has read that. */
+  hasReportedEmptied = false
   private readonly copies = new Map<Bytes, string>()
   private expiringCount = 0
   private entryCount = 0
@@ -116,6 +119,11 @@ export class CopyRecord {
     this.appendSafely(['switched'])
   }
 
+  reportedEmptied(isReported: boolean): void {
+    this.hasReportedEmptied = isReported
+    this.appendSafely(['emptied', isReported])
+  }
+
   close(): void {
     closeSync(this.fd)
   }
@@ -140,6 +148,7 @@ export class CopyRecord {
     else if (line[0] === 'library') this.libraries.add(line[1])
     else if (line[0] === 'open') [this.oldSettings, this.isSwitched] = [[], false]
     else if (line[0] === 'switched') this.isSwitched = true
+    else if (line[0] === 'emptied') this.hasReportedEmptied = line[1]
     else this.readKeys(line[0], line.slice(1) as string[])
   }
 
@@ -160,6 +169,7 @@ export class CopyRecord {
     for (const setting of this.oldSettings) this.append(['lock', setting])
     for (const mark of this.libraries) this.append(['library', mark])
     if (this.isSwitched) this.append(['switched'])
+    if (this.hasReportedEmptied) this.append(['emptied', true])
     const parts: string[] = []
     for (const [key, mark] of this.copies) {
       parts.push(base64(key), mark)

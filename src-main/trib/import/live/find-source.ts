@@ -1,4 +1,4 @@
-import { replyBytes, replyItems } from '../../../engine/resp/reply-value.ts'
+import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
 import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
 import { parseInfoFields } from '../../../explorer/cluster-nodes-text.ts'
 import { ConnectFailure } from '../../../explorer/connect-failure.ts'
@@ -9,6 +9,7 @@ import { PrimaryFinder } from '../../../explorer/sentinel/primary-finder.ts'
 import { SENTINEL_SECRETS } from '../../command-line/options.ts'
 import { refusalOfFailure, TribRefusal } from '../../refusal.ts'
 import { TribNode, type TribAccess } from '../../trib-node.ts'
+import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
 import { chooseName, watchedNames } from './sentinel-words.ts'
 import type { SourcePlace } from '../../plan/step.ts'
@@ -90,15 +91,26 @@ async function askSentinel(address: NodeAddress, wanted: string | undefined, acc
     if (masters.type === 'error')
       throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${sentinel.name} is no sentinel, or does not answer as one: ${masters.message}`])
     const chosen = chooseName(sentinel.name, watchedNames(masters), wanted === undefined ? undefined : bytesFromText(wanted))
-    const rows = replyItems(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])) ?? []
-    const others = rows.flatMap((row) => {
-      const fields = (replyItems(row) ?? []).map((field) => replyBytes(field) ?? '')
-      return addressOf(fields[fields.indexOf('ip') + 1], fields[fields.indexOf('port') + 1]) ?? []
-    })
-    return { chosen: textFromBytes(chosen), others }
+    return { chosen: textFromBytes(chosen), others: addressesIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])) }
   } finally {
     sentinel.close()
   }
+}
+
+/** The replicas that the sentinels know. Unlike a primary, they also name those that are down, and a primary that they have replaced. */
+export async function watchedReplicas({ name, addresses }: NonNullable<SourcePlace['sentinels']>, access: TribAccess): Promise<NodeAddress[]> {
+  const lists = await Promise.all(addresses.map((address) => unlessGone(async () => {
+    const sentinel = await connectSentinel(address, access)
+    return addressesIn(await sentinel.send(['SENTINEL', 'SLAVES', bytesFromText(name)]).finally(() => sentinel.close()))
+  })))
+  return lists.flatMap((list) => list ?? [])
+}
+
+function addressesIn(rows: RespValue): NodeAddress[] {
+  return (replyItems(rows) ?? []).flatMap((row) => {
+    const fields = (replyItems(row) ?? []).map((field) => replyBytes(field) ?? '')
+    return addressOf(fields[fields.indexOf('ip') + 1], fields[fields.indexOf('port') + 1]) ?? []
+  })
 }
 
 async function connectSentinel(address: NodeAddress, access: TribAccess): Promise<TribNode> {

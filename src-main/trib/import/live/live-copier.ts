@@ -2,12 +2,15 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { keySizes } from '../../mover/big-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
 import { keepAside } from '../../backup/keep-aside.ts'
+import { overwrittenByImport, type OverwrittenValues } from '../../backup/overwritten-values.ts'
 import type { MoveMeter } from '../../mover/move-meter.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
+import { readableBytes, readPortions } from '../../read-portions.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { placeCopies, sealsAt, takeBackCopies } from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { PATIENT_MS } from '../../mover/slot-commands.ts'
+import type { TribNode } from '../../trib-node.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { LiveSource } from './live-source.ts'
@@ -44,12 +47,15 @@ export class LiveCopier {
   readonly taken = new Set<Bytes>()
   /** Streams that were copied, for some of their changes are not told. */
   readonly streams = new Set<Bytes>()
+  readonly overwritten: OverwrittenValues | undefined
   private readonly parts: CopierParts
+  private hasSaved = false
   private later: Bytes[] = []
   private keyBytes = BATCH_BYTES / 100
 
   constructor(parts: CopierParts) {
     this.parts = parts
+    this.overwritten = parts.replace ? overwrittenByImport(parts.context) : undefined
   }
 
   /** @throws TribRefusal, ConnectFailure if the source can't be reached */
@@ -110,19 +116,22 @@ export class LiveCopier {
   }
 
   private async inLanes(keys: readonly Bytes[], { isTold, meter }: CopyManner): Promise<void> {
+    const { source, context: { signal, meter: { memoryGuard } } } = this.parts
+    const isSourceLimited = (await readableBytes(source.node)) !== Infinity
     let at = 0
     const lane = async (): Promise<void> => {
       while (at < keys.length) {
         this.refuseStopped()
-        const batch = keys.slice(at, (at += Math.max(1, Math.min(meter?.memoryGuard?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
-        await meter?.admit(batch.length, this.parts.context.signal, () => keySizes(this.parts.source.node, batch))
+        const batch = keys.slice(at, (at += Math.max(1, Math.min(memoryGuard?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
+        if (meter === undefined) await memoryGuard?.admit(batch.length, await keySizes(source.node, batch))
+        else await meter.admit(batch.length, signal, () => keySizes(source.node, batch))
         this.refuseStopped()
-        await this.copyBatch(batch, isTold)
+        for (const portion of isSourceLimited ? await readPortions(source.node, batch) : [batch]) await this.copyBatch(portion, isTold)
         meter?.keysMoved(batch.length)
       }
     }
     // All lanes have ended when this returns, also after a failure.
-    const ended = await Promise.allSettled(Array.from({ length: meter?.memoryGuard === undefined ? LANES : 1 }, lane))
+    const ended = await Promise.allSettled(Array.from({ length: memoryGuard === undefined && !isSourceLimited ? LANES : 1 }, lane))
     for (const one of ended) if (one.status === 'rejected') throw one.reason
   }
 
@@ -173,6 +182,7 @@ export class LiveCopier {
     const { source, cluster, record, replace } = this.parts
     record.sent(copies.map(({ key }) => key))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
+      await this.overwritten?.save(owner, own.map(({ key }) => key).filter((key) => record.get(key) === undefined))
       const aheadMs = await cluster.clockAhead(source.node, owner)
       return placeCopies(
         owner,
@@ -203,12 +213,7 @@ export class LiveCopier {
     const { source, cluster, record, context } = this.parts
     const copies = keys.map((key) => ({ key, seal: record.get(key)!.seal }))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
-      if (!isTold && context.asideFolder !== undefined)
-        await keepAside(
-          owner,
-          own.map(({ key }) => key),
-          context.asideFolder,
-        )
+      if (!isTold) await this.save(owner, own.map(({ key }) => key))
       return takeBackCopies({ source: source.node, owner, copies: own, whose: 'gone', onEvent: context.onEvent })
     })
     const gone: Bytes[] = []
@@ -218,6 +223,13 @@ export class LiveCopier {
       else if (outcome !== undefined) gone.push(key)
     }
     record.gone(gone)
+  }
+
+  private async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
+    const { source, context: { asideFolder, onEvent } } = this.parts
+    if (asideFolder === undefined || (await keepAside(owner, keys, asideFolder)).length === 0 || this.hasSaved) return
+    this.hasSaved = true
+    onEvent({ kind: 'warning', text: `Copies of keys that ${source.name} no longer has are saved in ${asideFolder}, and then deleted.` })
   }
 }
 

@@ -32,6 +32,8 @@ const MOST_ATTEMPTS = 6
 const TAKEN_PATIENCE_MS = 15_000
 /** Their names and seals are kept in memory. */
 const MOST_KEYS = 10_000_000
+/** Clients may well have deleted most of so few. */
+const FEW_KEYS = 10
 
 /** Copies everything, follows the changes, and switches over at the user's word. */
 export class LiveImport {
@@ -84,7 +86,7 @@ export class LiveImport {
       this.tellTaken()
       if (cue.isGiven && !this.waitsForTaken()) {
         const end = await this.keepingTrack(() => this.trySwitchOver(FIRST_HOLD_MS * 2 ** attempt))
-        if (end?.kind === 'switched') return { ...end, lacksLibraries: !this.libraries.areAllCopied }
+        if (end?.kind === 'switched') return this.ended(end)
         if (++attempt === MOST_ATTEMPTS)
           throw new TribRefusal('MOVE_FAILED', [
             `[ERR] ${this.source.name} could not be switched over. It serves as before.`,
@@ -108,6 +110,13 @@ export class LiveImport {
     this.askedAtMs = -Infinity
     await this.catchUp()
     return this.needsLook ? undefined : verification.checkArrivals()
+  }
+
+  private async ended(end: SwitchedEnd): Promise<SwitchedEnd> {
+    const { source, cluster, copier, libraries, context } = this
+    await context.verification?.watchServer(source.node)
+    copier.overwritten?.tell(context.nodes.nameOf(context.nodes.primaryIds[0]!))
+    return { ...end, source: source.name, hasEvicted: cluster.hasEvicted, lacksLibraries: !libraries.areAllCopied }
   }
 
   private tellTaken(): void {
@@ -147,7 +156,6 @@ export class LiveImport {
       this.needsLook = true
       this.libraries.forgetSource()
       await this.source.reconnect()
-      await this.refuseEmptied()
       this.context.onEvent({ kind: 'ok', text: `${this.source.name} is the primary.` })
       return undefined
     }
@@ -155,10 +163,15 @@ export class LiveImport {
 
   /** A server without a saved data set is empty after a restart. Then the cluster has the only copies, which must not follow. */
   private async refuseEmptied(): Promise<void> {
+    const { record, cluster } = this
     const keyCount = await this.source.node.databaseSize()
-    if (this.record.lastingCount < 10 || keyCount >= this.record.lastingCount / 2) return
+    if (record.hasReportedEmptied || keyCount >= record.keyCount / 2) return
+    // Copies that have expired are still in the record.
+    const copyCount = await cluster.countPresent([...record.keys()])
+    if (copyCount < FEW_KEYS || keyCount >= copyCount / 2) return
+    record.reportedEmptied(true)
     throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] ${this.source.name} has only ${keyCount} keys left. The cluster has copies of ${this.record.keyCount}, which may be the last ones.`,
+      `[ERR] ${this.source.name} has only ${keyCount} keys left. The cluster has copies of ${copyCount}, which may be the last ones.`,
       '      If that is as it should be, continue: the copies are saved beside the journal before they are deleted.',
     ])
   }
@@ -190,6 +203,7 @@ export class LiveImport {
       this.source.close()
       throw new ConnectFailure('lost', this.source.node.address, 'it is no primary any more')
     }
+    await this.context.verification?.refuseEvictions()
     const before = this.silentCalls
     this.silentCalls = await countSilentCalls(this.source.node)
     this.needsLook = before?.swaps !== this.silentCalls?.swaps || (await this.cluster.hasChanged())
@@ -203,6 +217,8 @@ export class LiveImport {
     const { source, context, copier } = this
     this.silentCalls = await countSilentCalls(source.node)
     await this.cluster.hasChanged()
+    await context.verification?.watchServer(source.node)
+    await this.refuseEmptied()
     await this.libraries.follow(source.node, 'always')
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })
@@ -224,11 +240,13 @@ export class LiveImport {
       [...this.record.keys()].filter((key) => !seen.has(key)),
       { isTold: false },
     )
+    if (this.record.hasReportedEmptied) this.record.reportedEmptied(false)
     this.needsLook = false
   }
 
   private async trySwitchOver(limitMs: number): Promise<SwitchOverEnd> {
     const { source, cluster, record, copier, libraries, context, silentCalls, step } = this
+    await context.verification?.refuseEvictions()
     const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, db: step.source.db }, limitMs)
     if (end.kind === 'look-again') {
       this.needsLook = true

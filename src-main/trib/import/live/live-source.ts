@@ -6,7 +6,7 @@ import { waitFor } from '../../operation/wait-joined.ts'
 import { TribNode } from '../../trib-node.ts'
 import { connectSource } from '../import-source.ts'
 import { ChangeFeed } from './change-feed.ts'
-import { findPrimary, refuseForeign, roleOf, type SourceAccess } from './find-source.ts'
+import { findPrimary, refuseForeign, roleOf, watchedReplicas, type SourceAccess } from './find-source.ts'
 import type { SourcePlace } from '../../plan/step.ts'
 
 /** Sentinels take this long at most to replace a primary, with their usual settings. */
@@ -81,6 +81,7 @@ export class LiveSource {
     const found: TribNode[] = []
     const known = new Set([this.name])
     const due = (await roleOf(this.node)).replicas.map(({ address }) => address)
+    if (this.place.sentinels !== undefined) due.push(...(await watchedReplicas(this.place.sentinels, this.access.sentinels)))
     for (let address = due.shift(); address !== undefined; address = due.shift()) {
       const name = formatAddress(address)
       if (known.has(name)) continue

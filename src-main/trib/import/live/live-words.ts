@@ -26,6 +26,9 @@ export interface SwitchedEnd {
   /** False if the source's settings can't be changed. */
   readonly isLocked: boolean
   readonly lacksLibraries?: boolean | undefined
+  readonly hasEvicted?: boolean | undefined
+  /** The primary at the switch-over. */
+  readonly source?: string
 }
 
 export interface SwitchedFacts extends SwitchedEnd {
@@ -37,9 +40,10 @@ export interface SwitchedFacts extends SwitchedEnd {
 }
 
 /** What has happened, what is to be done now, and how to go back. */
-export function switchedLines({ source, keyCount, heldMs, isLocked, lacksLibraries = false, cluster, operationId, recordPath }: SwitchedFacts): string[] {
+export function switchedLines({ source, keyCount, heldMs, isLocked, lacksLibraries = false, hasEvicted = false, cluster, operationId, recordPath }: SwitchedFacts): string[] {
   return [
-    `The cluster has all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
+    `The cluster ${hasEvicted ? 'was given' : 'has'} all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
+    ...(hasEvicted ? ['It has evicted keys meanwhile, so it may lack some of them.'] : []),
     ...(lacksLibraries ? ['Function libraries were left out: see the warnings above.'] : []),
     ...(isLocked
       ? ['The old servers answer reads, and refuse writes (NOREPLICAS).']

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../../engine/bytes.ts'
+import { overwrittenByImport } from '../../backup/overwritten-values.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { sealsAt, takeBackCopies, type CopyOutcome } from '../../safe-deletion.ts'
@@ -73,6 +74,7 @@ export class TakeBack {
     const { onEvent } = this.context
     onEvent({ kind: 'ok', text: `${source} takes writes again. ${backCount} copies were deleted in the cluster.` })
     if (this.step.replace) onEvent({ kind: 'warning', text: 'What --replace has overwritten in the cluster does not come back.' })
+    overwrittenByImport(this.context)?.tell(this.context.nodes.nameOf(this.context.nodes.primaryIds[0]!))
     if (leftCount === 0) return
     const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`
     onEvent({

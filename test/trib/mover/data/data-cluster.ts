@@ -1,3 +1,4 @@
+import { FailoverGuard } from '../../../../src-main/trib/mover/failover-guard.ts'
 import { Duplex } from 'node:stream'
 import { onTestFinished } from 'vitest'
 import { RequestDecoder } from '../../../../src-main/engine/resp/request-decoder.ts'
@@ -46,9 +47,9 @@ export class DataCluster {
   }
 
   /** The source's and the target's connection. */
-  async ends(): Promise<{ readonly source: TribNode; readonly target: TribNode; readonly targetId: string }> {
+  async ends(): Promise<{ readonly source: TribNode; readonly target: TribNode; readonly targetId: string; readonly guard: FailoverGuard }> {
     const [source, target] = await this.nodes.all([this.source.nodeId, this.target.nodeId])
-    return { source: source!, target: target!, targetId: this.target.nodeId }
+    return { source: source!, target: target!, targetId: this.target.nodeId, guard: await FailoverGuard.of(target!, this.context()) }
   }
 
   context(more: Partial<StepContext> = {}): StepContext {

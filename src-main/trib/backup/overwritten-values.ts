@@ -1,0 +1,44 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import type { TribListener } from '../event.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { shellLine } from '../shell-line.ts'
+import { counted } from '../transcript/counted.ts'
+import type { TribNode } from '../trib-node.ts'
+import { keepAside, unusedFolder, usedFolders } from './keep-aside.ts'
+
+/** Saves what `--replace` overwrites in one attempt of a restore or an import, and says how to bring it back. */
+export class OverwrittenValues {
+  readonly folder: string
+  private readonly firstFolder: string
+  private readonly onEvent: TribListener
+  /** By database and name. A key that comes a second time has our own value by then. */
+  private readonly saved = new Set<string>()
+
+  /** @param firstFolder that of the operation's first attempt */
+  constructor(firstFolder: string, onEvent: TribListener) {
+    this.firstFolder = firstFolder
+    this.folder = unusedFolder(firstFolder)
+    this.onEvent = onEvent
+  }
+
+  /** Call it before these keys are written. @throws TribRefusal, ConnectFailure */
+  async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
+    const idOf = (key: Bytes): string => `${owner.database} ${key}`
+    const saved = await keepAside(owner, keys.filter((key) => !this.saved.has(idOf(key))), this.folder)
+    if (this.saved.size === 0 && saved.length > 0) this.onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${this.folder}` })
+    for (const key of saved) this.saved.add(idOf(key))
+  }
+
+  /** A later attempt has also saved what an earlier one wrote, so the first attempt's folder is restored last. */
+  tell(address: string): void {
+    const folders = usedFolders(this.firstFolder).reverse()
+    const commands = folders.map((folder) => shellLine(['restore', '--replace', address, folder])).join(' && ')
+    if (folders.some((folder) => folder !== this.folder)) this.onEvent({ kind: 'note', text: `Keys were overwritten. To bring the former values back: ${commands}` })
+    else if (this.saved.size > 0) this.onEvent({ kind: 'note', text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}` })
+  }
+}
+
+/** An import saves other things, too. These get a folder of their own, so that they can be restored alone. */
+export function overwrittenByImport({ asideFolder, onEvent }: Pick<OperationContext, 'asideFolder' | 'onEvent'>): OverwrittenValues | undefined {
+  return asideFolder === undefined ? undefined : new OverwrittenValues(`${asideFolder}-replaced`, onEvent)
+}

@@ -1,0 +1,34 @@
+import { randomBytes } from 'node:crypto'
+import type { Bytes } from '../../engine/bytes.ts'
+import { inEachDatabase } from '../databases.ts'
+import { countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
+import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/**
+ * Refuses if this user's key patterns leave out a key of these slots. A move key by key would stop there, with the slot open.
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseForbiddenKeys(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
+  const limited: TribNode[] = []
+  for (const node of [source, target]) if ((await firstForbidden(node, [`slotscope:probe:${randomBytes(8).toString('hex')}`])) !== undefined) limited.push(node)
+  if (limited.length === 0) return
+  for (const database of await inEachDatabase(source)) {
+    const counts = await countSelected(database, slots)
+    for (const [i, slot] of slots.entries()) if (counts[i]! > 0) await refuseForbidden(limited, (await keysInSlots(database, [slot], [counts[i]!])).flat())
+  }
+}
+
+async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[]): Promise<void> {
+  for (const node of nodes) {
+    const key = await firstForbidden(node, keys)
+    if (key !== undefined) throw new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not access the key ${keyText(key)} at ${node.name}, so it cannot be moved.`, '      Give a user who may access all keys (~*).'])
+  }
+}
+
+/** A server checks the user's rights before it redirects. */
+async function firstForbidden(node: TribNode, keys: readonly Bytes[]): Promise<Bytes | undefined> {
+  const replies = await sendInPortions(node, keys.map((key) => ['TYPE', key]))
+  return keys[replies.findIndex((reply) => reply.type === 'error' && /^NOPERM .*access .*key/s.test(reply.message))]
+}
