@@ -53,7 +53,7 @@ describe('all keys of a node', () => {
     ['nothing changed', { sizes: [all + 3, all + 3] }],
     ['less changed than is missing', { sizes: [all + 4, all + 3], changes: [changed(10), changed(12)] }],
   ])('are refused where the server hides some: %s', async (_, counts) => {
-    await expect(scan(counts)).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7001 has ${all + 3} keys, but SCAN names only ${all} to this user. Give a user who sees all keys.`] })
+    await expect(scan(counts)).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7001 has ${all + 3} keys, but SCAN names only ${all} to this user. Give a user who sees all keys.`, expect.stringContaining('trib fix')] })
   })
 
   it.each<[string, PaperReply]>([['ERR invalid cursor', new Error('ERR invalid cursor')], ['a reply of type array', ['0']], ['a reply of type array', [null, ['a']]]])('are not half of them because the server goes on with %s', async (said, reply) => {

@@ -4,7 +4,6 @@ import { requestBytes } from '../../engine/resp/request-bytes.ts'
 import type { TribListener } from '../event.ts'
 import { dropCopies, dropOwnCopies, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
-import type { FailoverGuard } from './failover-guard.ts'
 import { fingerprintOf } from './fingerprint.ts'
 import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, KEYS_IN_ONE_DEL, NOTHING_DONE, TTLS_CAME } from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
@@ -22,7 +21,8 @@ export interface CopyEnds {
   readonly source: TribNode
   readonly target: TribNode
   readonly targetId: string
-  readonly guard: FailoverGuard
+  /** Called before the source deletes keys. Throws if the target's word no longer counts. */
+  readonly confirmTarget: () => Promise<void>
   /** How many milliseconds the target's clock is ahead of the source's. */
   readonly clockDifferenceMs: number
   readonly onEvent: TribListener
@@ -194,8 +194,8 @@ export class SlotCopy {
 
   /** Runs a hand-over script and reports which keys it has deleted. The target was just seen to have them. */
   private async evaluate(args: readonly Bytes[], keys: () => Iterable<Bytes>): Promise<RespValue> {
-    const { source, target, guard, onEvent, onUnanswered } = this.ends
-    await guard.confirm()
+    const { source, target, confirmTarget, onEvent, onUnanswered } = this.ends
+    await confirmTarget()
     const reply = await source.send(['EVAL', ...args], PATIENT_MS).catch((error: unknown) => {
       onUnanswered(this.slot)
       throw error

@@ -82,7 +82,7 @@ export class SlotMover {
     this.guard = facts.guard
     this.sourceRun = facts.sourceRun
     const { onEvent, settings } = context
-    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, guard: facts.guard, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
+    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, confirmTarget: () => facts.guard.confirm(), onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
   }
 
   /** @throws TribRefusal if the nodes can't do it, before anything has changed */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { keySlot } from '../../../src-main/engine/key-slot.ts'
-import { isLastingRefusal, refuseTarget, tryTarget } from '../../../src-main/trib/mover/target-probe.ts'
+import { isLastingRefusal, refuseFullTarget, refuseTarget, tryTarget } from '../../../src-main/trib/mover/target-probe.ts'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed } from './model/reply.ts'
@@ -27,9 +27,13 @@ describe('a target that is tried with one key', () => {
     expect(cluster.target.keys()).toEqual(new Map())
   })
 
-  it('is looked at until that has ended', async () => {
-    const cluster = await probe(({ target }) => target.when(/EXISTS/, () => 1, 3))
-    expect(cluster.target.heard.filter((command) => command.startsWith('EXISTS'))).toHaveLength(4)
+  it('is asked without a value later, and blamed only if it takes no writes', async () => {
+    const cluster = ModelCluster.start([SLOT])
+    const target = await cluster.node(cluster.target)
+    cluster.target.when(/RESTORE/, () => failed('ERR DUMP payload version or checksum are wrong'), 1)
+    await refuseFullTarget(target, SLOT)
+    cluster.target.when(/RESTORE/, () => failed('OOM command not allowed'))
+    await expect(refuseFullTarget(target, SLOT)).rejects.toMatchObject({ code: 'TARGET_REFUSES' })
   })
 
   it('is not blamed for what may pass, or for a key that is gone', async () => {

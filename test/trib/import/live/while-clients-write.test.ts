@@ -132,7 +132,7 @@ describe('the cluster follows', () => {
       source.keysIn().set(A, 'swapped').delete(C)
       source.info = 'cmdstat_swapdb:calls=1'
     })
-    expect([inCluster(), savedValues(), told('warning')]).toEqual([{ [A]: 'swapped' }, ['c'], []])
+    expect([inCluster(), savedValues(), told('warning')]).toEqual([{ [A]: 'swapped' }, ['c'], [expect.stringContaining('no longer has are saved in')]])
   })
 
   it.each(['meanwhile', 'at the last moment', 'where commands cannot be counted'])('groups of streams that change without a word %s, and reads no other key for that', async (when) => {
@@ -355,7 +355,7 @@ describe('a source that is lost', () => {
     if (who !== 'itself') watch(() => primary)
     replica.keysIn().set(A, 'promoted')
     await run(() => (who === 'itself' ? (source.info = replicaInfo(7002)) : (primary = replica)))
-    expect([inCluster(), savedValues(), told('warning'), locks()]).toEqual([{ [A]: 'promoted' }, ['c'], [LOST], ['0', LOCKED, '0']])
+    expect([inCluster(), savedValues(), told('warning'), locks()]).toEqual([{ [A]: 'promoted' }, ['c'], [LOST, expect.stringContaining('no longer has are saved in')], ['0', LOCKED, '0']])
   })
 
   it('is not what silent sentinels mean', async () => {

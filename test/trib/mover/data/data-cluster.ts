@@ -1,4 +1,3 @@
-import { FailoverGuard } from '../../../../src-main/trib/mover/failover-guard.ts'
 import { Duplex } from 'node:stream'
 import { onTestFinished } from 'vitest'
 import { RequestDecoder } from '../../../../src-main/engine/resp/request-decoder.ts'
@@ -47,9 +46,9 @@ export class DataCluster {
   }
 
   /** The source's and the target's connection. */
-  async ends(): Promise<{ readonly source: TribNode; readonly target: TribNode; readonly targetId: string; readonly guard: FailoverGuard }> {
+  async ends(): Promise<{ readonly source: TribNode; readonly target: TribNode; readonly targetId: string }> {
     const [source, target] = await this.nodes.all([this.source.nodeId, this.target.nodeId])
-    return { source: source!, target: target!, targetId: this.target.nodeId, guard: await FailoverGuard.of(target!, this.context()) }
+    return { source: source!, target: target!, targetId: this.target.nodeId }
   }
 
   context(more: Partial<StepContext> = {}): StepContext {
