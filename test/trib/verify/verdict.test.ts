@@ -52,6 +52,12 @@ describe('slots that have shrunk by three keys each', () => {
   })
 })
 
+it('deleting commands prove little after a restart, unless the operation has asked for that', () => {
+  const activity = counted('run_id:2 cmdstat_del:calls=5000')
+  expect([outcomeOf({ after: snapshot({ [SLOT]: 90, 7: 100 }), activity }), outcomeOf({ after: snapshot({ 7: 100 }), activity })]).toEqual(['unsure', 'failed'])
+  expect(outcomeOf({ after: snapshot({ [SLOT]: 90, 7: 100 }), activity, changesPrimaries: true })).toBe('verified')
+})
+
 it('half of the keys are too many to go without counters', () => {
   expect(outcomeOf({ after: snapshot({ 7: 100 }), activity: [] })).toBe('failed')
 })
