@@ -101,6 +101,8 @@ class ImportRun {
     await this.context.verification?.watchServer(this.source)
     await this.recall()
     await this.prepare()
+    // A guard must know a node's replicas before one of them takes over.
+    await this.guardsOf(this.owners.nodeIds)
     const keyCount = await this.source.databaseSize()
     this.context.onEvent({ kind: 'note', text: `*** Importing ${keyCount} keys from DB ${this.step.db}` })
     this.context.meter.expect(0, keyCount)
@@ -147,12 +149,16 @@ class ImportRun {
     this.refuseStopped()
     const targets = keys.map((key) => this.owners.ownerOf(key))
     for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.save(await this.context.nodes.get(ownerId), own)
-    const guards = await Promise.all([...new Set(targets)].map(async (ownerId) => FailoverGuard.of(await this.context.nodes.get(ownerId), this.context)))
+    const guards = await this.guardsOf([...new Set(targets)])
     const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))
     for (let at = 0; at < keys.length; at += atOnce) {
       await Promise.all(guards.map((guard) => guard.confirm()))
       await this.migrate(keys.slice(at, at + atOnce), targets.slice(at, at + atOnce), least(guards.map(({ timeoutMs }) => timeoutMs)))
     }
+  }
+
+  private guardsOf(ownerIds: readonly string[]): Promise<FailoverGuard[]> {
+    return Promise.all(ownerIds.map(async (ownerId) => FailoverGuard.of(await this.context.nodes.get(ownerId), this.context)))
   }
 
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */

@@ -19,6 +19,7 @@ export const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
   { reason: 'A plan is shown with what it moves and how long that will take.', lines: [/^\+ {2}Slot map changes:$/, /^\+ {4}<node \d> -> <node \d>: [\d,-]+ \(\d+ slots, \d+ keys, about \(size\)\)$/, /^\+ {2}To move: \d+ slots, \d+ keys, about \(size\), in about \(time\)\.$/] },
   { reason: 'The keys are verified after a change, and what was compared is said.', lines: [/^\+(\[OK\] Verified|\[WARNING\] Not fully verified|Verified): /, /^\+ {5}Of the \d+ keys that were to arrive: /] },
   { reason: 'Values are saved before they are overwritten.', where: /08h2-/, lines: [/^\+\*\*\* The target's values of /] },
+  { reason: 'So are those that an import overwrites.', where: /17b2?-import/, lines: [/^\+\[WARNING\] The (cluster has about|values that are overwritten)/, /^\+\d+ keys? overwritten\. To bring/] },
   { reason: 'A repair says why, with which commands, and at what risk.', where: /fix/, lines: [/^\+ {4}(Why|Command|Risk): /] },
   { reason: 'What was stopped can be continued or undone.', lines: [/^\+ {6}(To continue|To undo): +slotscope trib (resume|rollback) \(operation\)$/] },
   { reason: 'The option is named by its shorter spelling, with what it does.', where: /08h-fix-busykey$/, lines: [/^-with --cluster-replace option to force key overriding\.$/, /^\+with --replace: then the source node's values stay/] },
