@@ -52,6 +52,7 @@ const WAYS: readonly Rule[] = [
 ]
 
 const WARNINGS: readonly Rule[] = [
+  [/^MIGRATE waits only (\d+) ms for (\S+), because.*$/, (ms, node) => `MIGRATE 最多等待 ${node} ${ms} 毫秒，之后副本可能会取代它。如需等待更久，请调高 cluster-node-timeout。`],
   [/^(\S+) is full, and may evict a few keys.*$/, (node) => `${node} 的内存已满，可能会为 trib 连接的缓冲区淘汰少量键，预演时也是如此。`],
   [/^(\S+) has evicted (\d+) keys? meanwhile\.$/, (node, count) => `${node} 在此期间淘汰了 ${count} 个键。`],
   [/^(\S+) was restarted meanwhile\.$/, (node) => `${node} 在此期间重启过。`],

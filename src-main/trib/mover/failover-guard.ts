@@ -45,8 +45,10 @@ export class FailoverGuard {
     this.replicaIds = replicaIds
     this.context = context
     const { migrateTimeoutMs, moveBigKeys } = context.settings
-    const isLimited = replicaIds.length > 0 && !moveBigKeys && migrateTimeoutMs === DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
-    this.timeoutMs = isLimited ? Math.min(migrateTimeoutMs, Math.max(LEAST_TIMEOUT_MS, Math.round(nodeTimeoutMs * COMMAND_SHARE))) : migrateTimeoutMs
+    const isGiven = migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
+    const wantedMs = moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(LEAST_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
+    this.timeoutMs = replicaIds.length === 0 ? migrateTimeoutMs : Math.round(Math.min(migrateTimeoutMs, wantedMs, nodeTimeoutMs * BLOCKING_SHARE))
+    if (isGiven && this.timeoutMs < migrateTimeoutMs) context.onEvent({ kind: 'warning', text: `MIGRATE waits only ${this.timeoutMs} ms for ${target.name}, because a replica may replace it after that. To wait longer, raise cluster-node-timeout.` })
     this.commandsAtOnce = replicaIds.length > 0 ? Math.max(1, Math.floor((nodeTimeoutMs * BLOCKING_SHARE) / this.timeoutMs)) : Infinity
   }
 

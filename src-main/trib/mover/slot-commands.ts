@@ -55,13 +55,27 @@ export async function setEverySlot(node: TribNode, slots: readonly number[], sta
 async function setSome(node: TribNode, slots: readonly number[], state: SlotState): Promise<(Bytes | undefined)[]> {
   let errors = await sendSetSlots(node, slots, state)
   for (let attempt = 1; attempt < ATTEMPTS && errors.some(isWithoutReplicas); attempt++) {
-    await refuseSilentReplicas(node)
+    await refuseSilentReplicas(node).catch(async (error: unknown) => {
+      await importAgain(node, slots, state)
+      throw error
+    })
     // Nothing has changed at the primary. Its replicas may get the change twice, which does no harm.
     const again = slots.filter((_, i) => isWithoutReplicas(errors[i]))
     const later = await sendSetSlots(node, again, state)
     errors = errors.map((error, i) => (isWithoutReplicas(error) ? later[again.indexOf(slots[i]!)] : error))
   }
+  if (errors.some(isWithoutReplicas)) await importAgain(node, slots, state)
   return errors
+}
+
+/**
+ * A replica that answers late takes the new state, although its primary has not. If it then took over without importing these slots, Valkey 9
+ * would delete their keys. This command reaches it in the same way.
+ */
+async function importAgain(node: TribNode, slots: readonly number[], [word]: SlotState): Promise<void> {
+  if (word !== 'NODE') return
+  const importing = (await node.view()).myself.importing.filter(({ slot }) => slots.includes(slot))
+  await node.sendAll(importing.map(({ slot, fromNodeId }) => setSlot(slot, ['IMPORTING', fromNodeId])), PATIENT_MS)
 }
 
 async function sendSetSlots(node: TribNode, slots: readonly number[], state: SlotState): Promise<(Bytes | undefined)[]> {

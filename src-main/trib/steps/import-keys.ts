@@ -68,6 +68,9 @@ export const importKeys: StepSpec<ImportKeysStep> = {
   },
 }
 
+/** MIGRATE keeps its connection, which stays logged in when the password changes. Then AUTH fails, and the key is stored all the same. */
+const MAY_HAVE_ARRIVED = /^IOERR|WRONGPASS/
+
 interface Failure {
   readonly key: Bytes
   readonly message: string
@@ -172,7 +175,7 @@ class ImportRun {
     for (const [i, reply] of replies.entries()) {
       const key = keys[i]!
       const error = reply.type === 'error' && !(await this.arrivedBefore(key, targets[i]!, reply.message)) ? serverWords(reply.message) : undefined
-      if (error !== undefined) (error.startsWith('IOERR') ? unheardOf : stayed).push(key)
+      if (error !== undefined) (MAY_HAVE_ARRIVED.test(error) ? unheardOf : stayed).push(key)
       if (replyBytes(reply) === 'NOKEY') stayed.push(key)
       if (error !== undefined) this.failures.push({ key, message: error })
       this.context.onEvent({ kind: 'note', text: `Migrating ${keyText(key)} to ${this.context.nodes.nameOf(targets[i]!)}: ${error ?? replyBytes(reply) ?? 'already there'}` })

@@ -6,7 +6,7 @@ import { isKindMissing, type RealKind } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { namesIn, operationIn, sizesOf, writeMixed } from './filled-cluster.ts'
-import { expectSuccess, replicaOf } from './move-lab.ts'
+import { expectSuccess, fillSlots, replicaOf } from './move-lab.ts'
 
 const KEY_COUNT = 12_000
 const has = (kind: RealKind): boolean => !isKindMissing(kind, 'a target that hangs until it is replaced')
@@ -60,4 +60,18 @@ describe('a target that wakes up after its replica has replaced it', () => {
     await resumed(cluster, (await importing).stderr)
     expect((await sizesOf(source, replica, ...[0, 2, 3, 4].map((index) => cluster.nodes[index]!))).reduce((sum, size) => sum + size)).toBe(KEY_COUNT)
   })
+})
+
+it.skipIf(!has('valkey-9'))('a replica that hangs while its primary takes a slot keeps the keys when it takes over later', async () => {
+  const { cluster, target, replica } = await fivePrimaries('valkey-9')
+  await fillSlots(cluster.nodes[0]!, [0], 6000)
+  const moving = cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0', '--yes', '--throttle', '1000')
+  await until('keys arrive', async () => (await sizesOf(target))[0]! > 0)
+  replica.process.child.kill('SIGSTOP')
+  const { code } = await moving.finally(() => replica.process.child.kill('SIGCONT'))
+  await until('the replica has caught up', async () => (await target.call('wait', 1, 500)) === 1 && (await sizesOf(replica))[0] === 6000)
+  await target.crash()
+  await replica.call('cluster', 'failover', 'takeover')
+  await until('it has taken over', async () => (await replica.text('info', 'replication')).includes('role:master'))
+  expect([code, await sizesOf(replica)]).toEqual([1, [6000]])
 })

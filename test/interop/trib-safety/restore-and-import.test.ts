@@ -230,7 +230,9 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
     it.each(['restore', 'import', 'import --copy', 'import --live --yes'])('fails the verification of %s, which names the slot', async (way) => {
       await fill()
       const args = way === 'restore' ? ['restore', cluster.address(0), await snapshotOf(source)] : [...way.split(' '), ...from()]
-      const { code, output } = await meanwhile(args, () => owner.call('flushall'))
+      await owner.call('save')
+      // A live import notices a flush, and copies again. Loading an older snapshot leaves no such trace.
+      const { code, output } = await meanwhile(args, () => (way.includes('--live') ? owner.call('debug', 'reload', 'nosave') : owner.call('flushall')))
       expect([code, output]).toEqual([1, expect.stringMatching(/Verification failed: \d+ keys? unaccounted for, in slot 3300\./)])
       expect(output).not.toMatch(/\[OK\] (Verified|\d+ keys)/)
     })

@@ -28,7 +28,7 @@ describe.each(CASES.filter(({ kind }) => !isKindMissing(kind, 'keys that a failo
       await untilClusterOk([cluster.nodes[2]!])
 
       const operation = await unfinished(cluster)
-      const { code, stdout, stderr } = await cluster.trib(then, operation, '--migration', 'keys')
+      const { code, stdout, stderr } = await cluster.trib(then, operation, '--throttle', '100000000')
       expect(code, stdout + stderr).toBe(1)
       expect(stderr).toContain('1 key(s) were split')
       expect(stderr).toContain(`- ${key}\n`)

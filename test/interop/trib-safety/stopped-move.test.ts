@@ -6,7 +6,7 @@ import { expectServed, expectSuccess, fillSlots, keysOfSlots, openSlots, slotRun
 
 /** Two seconds are promised. A busy machine gets more; the keys that are left would take many minutes at these throttles. */
 const STOP_MS = Number(process.env['TRIB_STOP_MS'] ?? 8000)
-const UNTHROTTLED = ['--migration', 'keys']
+const UNTHROTTLED = ['--throttle', '100000000', '--pipeline', '1000']
 const has = (...kinds: ServerKind[]): boolean => !kinds.some((kind) => isKindMissing(kind, 'moves that are stopped'))
 
 /** Sends SIGINT once keys have arrived. @returns the last lines */

@@ -74,14 +74,14 @@ export class LiveCopier {
     }
   }
 
-  /** Deletes the copies of all keys that the source lacks, after it was told that a database was emptied. @throws TribRefusal, ConnectFailure */
+  /** Saves and deletes the copies of all keys that the source lacks, after it was told that a database was emptied. @throws TribRefusal, ConnectFailure */
   async dropGone(): Promise<void> {
     const keys = [...this.parts.record.keys()]
     for (let at = 0; at < keys.length; at += MOST_KEYS) {
       this.refuseStopped()
-      await this.takeBack(keys.slice(at, at + MOST_KEYS), true)
+      await this.takeBack(keys.slice(at, at + MOST_KEYS), false)
     }
-    await this.copy(this.later.splice(0), { isTold: true })
+    await this.copy(this.later.splice(0), { isTold: false })
   }
 
   /**

@@ -185,7 +185,7 @@ export class LiveImport {
     await this.source.feed.catchUp()
     const { keys, isFlushed, isCut, sinceMs } = this.source.feed.take()
     this.needsLook = isCut
-    if (isFlushed) await this.copier.dropGone()
+    if (isFlushed) await this.refuseEmptied().then(() => this.copier.dropGone())
     await this.copier.copy([...new Set([...keys, ...silent])], { isTold: true })
     this.meter.caughtUp({
       keyCount: this.record.keyCount,

@@ -116,15 +116,23 @@ describe('the cluster follows', () => {
     expect(cluster.events.filter(({ kind }) => kind === 'deletion')).toEqual([{ kind: 'deletion', node: second.name, seenAt: '127.0.0.1:7001, which has no such key any more', keys: [C] }])
   })
 
-  it('a database that is emptied, but for keys that the source has again', async () => {
+  it('no database that is emptied of many keys, whose copies may be the last ones', async () => {
     fill(501)
+    await expect(run(() => {
+      source.empty()
+      source.tell('invalidate', null)
+    }, () => undefined)).rejects.toThrow('copies of 503, which may be the last ones')
+    expect(Object.keys(inCluster())).toHaveLength(503)
+  })
+
+  it('a database that is emptied of a few, but for keys that the source has again, and saves the copies', async () => {
     await run(() => {
       source.empty()
       source.keysIn().set(A, 'a')
       second.next(/ drop /, new Error('TRYAGAIN later'))
       source.tell('invalidate', null)
     }, () => expect(inCluster()).toEqual({ [A]: 'a' }))
-    expect([told('warning'), savedValues()]).toEqual([[], []])
+    expect([told('warning'), savedValues()]).toEqual([[expect.stringContaining('no longer has are saved in')], expect.arrayContaining(['c'])])
   })
 
   it('databases that are swapped, and saves the copies that it deletes then', async () => {
