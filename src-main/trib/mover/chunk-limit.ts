@@ -1,3 +1,4 @@
+import { least } from '../../engine/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { roomAt } from '../preflight/room.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -29,7 +30,7 @@ export class ChunkLimit {
   /** @throws ConnectFailure */
   static async of(target: TribNode, { nodes, meter }: Pick<OperationContext, 'nodes' | 'meter'>): Promise<ChunkLimit> {
     const rooms = await Promise.all(nodes.primaryIds.map((nodeId) => unlessGone(async () => roomAt(await nodes.get(nodeId)))))
-    const most = Math.min(meter.memoryGuard === undefined ? Infinity : GUARDED_SLOTS, ...rooms.map((room) => slotsFitting(room?.freeBytes, 1)))
+    const most = least([meter.memoryGuard === undefined ? Infinity : GUARDED_SLOTS, ...rooms.map((room) => slotsFitting(room?.freeBytes, 1))])
     return new ChunkLimit((await roomAt(target)) && target, nodes.members.length, most)
   }
 
