@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { keySizes } from '../../mover/big-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
+import { replyBytes } from '../../../engine/resp/reply-value.ts'
 import { keepAside } from '../../backup/keep-aside.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../../backup/overwritten-values.ts'
 import type { MoveMeter } from '../../mover/move-meter.ts'
@@ -79,7 +80,10 @@ export class LiveCopier {
     const keys = [...this.parts.record.keys()]
     for (let at = 0; at < keys.length; at += MOST_KEYS) {
       this.refuseStopped()
-      await this.takeBack(keys.slice(at, at + MOST_KEYS), false)
+      const some = keys.slice(at, at + MOST_KEYS)
+      // It may have been another database, and then nothing needs saving.
+      const there = await this.parts.source.node.sendAll(some.map((key) => ['EXISTS', key]), PATIENT_MS)
+      await this.takeBack(some.filter((_, i) => replyBytes(there[i]) !== '1'), false)
     }
     await this.copy(this.later.splice(0), { isTold: false })
   }

@@ -132,7 +132,7 @@ describe('the cluster follows', () => {
       second.next(/ drop /, new Error('TRYAGAIN later'))
       source.tell('invalidate', null)
     }, () => expect(inCluster()).toEqual({ [A]: 'a' }))
-    expect([told('warning'), savedValues()]).toEqual([[expect.stringContaining('no longer has are saved in')], expect.arrayContaining(['c'])])
+    expect([told('warning'), [...new Set(savedValues())]]).toEqual([[expect.stringContaining('no longer has are saved in')], ['c']])
   })
 
   it('databases that are swapped, and saves the copies that it deletes then', async () => {
