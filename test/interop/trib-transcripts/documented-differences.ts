@@ -18,6 +18,7 @@ export const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
   { reason: 'fix begins with the summary, as in redis-cli.', where: /trib-rb\/.*fix/, lines: [/^\+<node \d> \(<id \d>\.\.\.\) -> \d+ keys/, /^\+\[OK\] \d+ keys in \d masters\.$/, /^\+\d\.\d\d keys per slot on average\.$/] },
   { reason: 'A plan is shown with what it moves and how long that will take.', lines: [/^\+ {2}Slot map changes:$/, /^\+ {4}<node \d> -> <node \d>: [\d,-]+ \(\d+ slots, \d+ keys, about \(size\)\)$/, /^\+ {2}To move: \d+ slots, \d+ keys, about \(size\), in about \(time\)\.$/] },
   { reason: 'The keys are verified after a change, and what was compared is said.', lines: [/^\+(\[OK\] Verified|\[WARNING\] Not fully verified|Verified): /, /^\+ {5}Of the \d+ keys that were to arrive: /] },
+  { reason: 'A timeout that is longer than a failover of the target takes is shortened, with a warning.', where: /08d-/, lines: [/^\+\[WARNING\] MIGRATE waits only /] },
   { reason: 'Values are saved before they are overwritten.', where: /08h2-/, lines: [/^\+\*\*\* The target's values of /] },
   { reason: 'So are those that an import overwrites.', where: /17b2?-import/, lines: [/^\+\[WARNING\] The (cluster has about|values that are overwritten)/, /^\+\d+ keys? overwritten\. To bring/] },
   { reason: 'A repair says why, with which commands, and at what risk.', where: /fix/, lines: [/^\+ {4}(Why|Command|Risk): /] },
