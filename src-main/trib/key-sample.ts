@@ -5,6 +5,8 @@ import { inEachDatabase } from './databases.ts'
 import { countSelected, keysInSlots, sendInPortions } from './mover/slot-commands.ts'
 import type { TribNode } from './trib-node.ts'
 
+const NAMES_AT_ONCE = 2000
+
 /** A key as a node showed it. */
 export interface SampledKey {
   readonly database: number
@@ -22,15 +24,24 @@ export interface SampledKey {
  * @throws TribRefusal, ConnectFailure
  */
 export async function sampleKeys(node: TribNode, counts: ReadonlyMap<number, number>, most: number): Promise<SampledKey[]> {
+  const sample: SampledKey[] = []
+  for await (const { database, names } of sampleNames(node, counts, most)) for (const one of await lookAtKeys(database, names)) if (one !== undefined) sample.push(one)
+  return sample
+}
+
+/** Only the names, a few slots at a time, with the connection that has their database selected. @throws TribRefusal, ConnectFailure */
+export async function* sampleNames(node: TribNode, counts: ReadonlyMap<number, number>, most: number): AsyncGenerator<{ readonly database: TribNode; readonly names: readonly Bytes[] }> {
   const databases = counts.size === 0 ? [] : await inEachDatabase(node)
   const slots = [...counts.keys()]
-  const sample: SampledKey[] = []
   for (const database of databases) {
     const shares = sharesOf(databases.length === 1 ? [...counts.values()] : await countSelected(database, slots), most)
-    const names = await keysInSlots(database, slots.filter((_, i) => shares[i]! > 0), shares.filter((share) => share > 0))
-    sample.push(...(await lookAtKeys(database, names.flat())).filter((one) => one !== undefined))
+    const wanted = [...slots.keys()].filter((i) => shares[i]! > 0)
+    for (let at = 0; at < wanted.length; ) {
+      const some: number[] = []
+      for (let count = 0; at < wanted.length && count < NAMES_AT_ONCE; count += shares[wanted[at++]!]!) some.push(wanted[at]!)
+      yield { database, names: (await keysInSlots(database, some.map((i) => slots[i]!), some.map((i) => shares[i]!))).flat() }
+    }
   }
-  return sample
 }
 
 /** Divides `most` in proportion to the counts. What rounding leaves of one is added to the next. */

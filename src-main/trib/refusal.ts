@@ -80,3 +80,8 @@ export function refusalOfFailure(failure: ConnectFailure): TribRefusal {
   if (failure.reason === 'not-a-cluster') return new TribRefusal(code, [`[ERR] Node ${node} is not configured as a cluster node.`])
   return new TribRefusal(code, [`[ERR] Sorry, can't connect to node ${node}`, `      ${failure.message}`])
 }
+
+/** For loops over keys. @throws TribRefusal CANCELLED if the user has stopped the operation */
+export function refuseStopped(signal: AbortSignal | undefined): void {
+  if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+}

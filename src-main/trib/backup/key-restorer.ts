@@ -3,7 +3,7 @@ import { leastMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
-import { TribRefusal } from '../refusal.ts'
+import { refuseStopped, TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { KeyFile } from './backup-folder.ts'
 import { batchesOf, expiredWords, livingKeys } from './key-files.ts'
@@ -44,7 +44,7 @@ export class KeyRestorer {
       for await (const { database, keys: batch } of batchesOf(folder, file)) {
         for (const keys of meter?.portions(batch) ?? [batch]) {
           await meter?.admit(keys.length, signal, async () => keys.map(({ key, dump }) => key.length + leastMemoryBytes(dump)))
-          if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+          refuseStopped(signal)
           await this.take(keys, database)
           meter?.keysMoved(keys.length)
         }

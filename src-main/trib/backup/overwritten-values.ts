@@ -21,6 +21,11 @@ export class OverwrittenValues {
     this.onEvent = onEvent
   }
 
+  /** Those of all attempts that have saved something, in their order. */
+  get folders(): string[] {
+    return usedFolders(this.firstFolder)
+  }
+
   /** Call it before these keys are written. @throws TribRefusal, ConnectFailure */
   async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
     const idOf = (key: Bytes): string => `${owner.database} ${key}`
@@ -31,7 +36,7 @@ export class OverwrittenValues {
 
   /** A later attempt has also saved what an earlier one wrote, so the first attempt's folder is restored last. */
   tell(address: string): void {
-    const folders = usedFolders(this.firstFolder).reverse()
+    const folders = this.folders.reverse()
     const commands = folders.map((folder) => shellLine(['restore', '--replace', address, folder])).join(' && ')
     if (folders.some((folder) => folder !== this.folder)) this.onEvent({ kind: 'note', text: `Keys were overwritten. To bring the former values back: ${commands}` })
     else if (this.saved.size > 0) this.onEvent({ kind: 'note', text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}` })

@@ -1,4 +1,9 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
+
+/** In base64 it must fit into one string, and V8's end at 536 million characters. */
+const MOST_DUMP_BYTES = 400_000_000
 
 /** A key as a backup stores it. */
 export interface StoredKey {
@@ -19,8 +24,10 @@ export interface KeyBatch {
 /**
  * One JSON line: [key, milliseconds to live or 0, DUMP, expiry time], with key and DUMP in base64. Releases that know only the first three
  * fields can read it too.
+ * @throws TribRefusal BIG_KEYS
  */
 export function storedLine({ key, dump, ttlMs, endsAtMs }: StoredKey): string {
+  if (key.length + dump.length > MOST_DUMP_BYTES) throw new TribRefusal('BIG_KEYS', [`[ERR] Key ${keyText(key)} takes ${Math.round(dump.length / 1e6)} MB, and trib saves keys of up to ${MOST_DUMP_BYTES / 1e6} MB.`, "      The node's RDB file (BGSAVE) has it."])
   return JSON.stringify([base64(key), ttlMs, base64(dump), ...(endsAtMs === undefined ? [] : [endsAtMs])])
 }
 

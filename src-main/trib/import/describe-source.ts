@@ -39,6 +39,7 @@ interface SourceLook {
   /** The keys leave the source. */
   readonly isMove?: boolean | undefined
   readonly isDryRun?: boolean | undefined
+  readonly signal?: AbortSignal | undefined
   readonly onEvent: TribListener
 }
 
@@ -53,13 +54,13 @@ export function overwriteQuestion(keyCount: number): string | undefined {
  * @returns about how many keys of the cluster would be overwritten
  * @throws TribRefusal, ConnectFailure
  */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, onEvent }: SourceLook): Promise<number> {
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, signal, onEvent }: SourceLook): Promise<number> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
     const owners = new KeyOwners(view.loaded)
     const incoming = await IncomingKeys.for(owners)
-    await incoming.addServer(node)
+    await incoming.addServer(node, { replace, signal })
     await incoming.refuseUnfit(node.name, { settings, onEvent })
     const full = await fullNodeWarning(node)
     if (full !== undefined) onEvent({ kind: 'warning', text: full })

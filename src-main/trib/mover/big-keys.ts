@@ -24,8 +24,9 @@ export class BigKeyWatch {
     this.isNeeded = isNeeded
   }
 
-  static async of(node: TribNode): Promise<BigKeyWatch> {
-    const [timeout, info] = await node.sendAll([['CONFIG', 'GET', 'cluster-node-timeout'], ['INFO', 'memory']], PATIENT_MS)
+  /** @param member the node of the cluster whose timeout counts */
+  static async of(node: TribNode, member = node): Promise<BigKeyWatch> {
+    const [timeout, info] = await Promise.all([member.send(['CONFIG', 'GET', 'cluster-node-timeout'], PATIENT_MS), node.send(['INFO', 'memory'], PATIENT_MS)])
     const timeoutMs = Number(replyBytes(replyItems(timeout)?.[1]) ?? USUAL_NODE_TIMEOUT_MS)
     const limitBytes = timeoutMs * SHARE_OF_NODE_TIMEOUT * BYTES_PER_MS
     const fields = parseInfoFields(replyBytes(info) ?? '')

@@ -1,15 +1,18 @@
-import { setTimeout as delay } from 'node:timers/promises'
+import type { Bytes } from '../../engine/bytes.ts'
 import { nodeTimeoutMsOf } from '../operation/move-survey.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { waitFor } from '../operation/wait-joined.ts'
+import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'
+import { ReplicaWatch } from '../replica-watch.ts'
 import type { TribNode } from '../trib-node.ts'
-import { reachable } from '../verify/holders.ts'
 import { DEFAULT_MOVE_SETTINGS } from './move-settings.ts'
+import { UnreplicatedKeys } from './unreplicated-keys.ts'
 
 /** An election begins no sooner than this after a primary has failed. */
 const CONFIRMED_MS = 500
-const REPLICA_MS = 1000
+/** A primary that is cut off answers only until its node timeout, so its keys must be saved well before. */
+const SAVE_AFTER_MS = 500
+const POLL_MS = 10
 const DEFAULT_NODE_TIMEOUT_MS = 15_000
 /** One write of MIGRATE commands may block the source for this share of the node timeout. Until then nobody has replaced the target. */
 const BLOCKING_SHARE = 0.75
@@ -17,13 +20,13 @@ const BLOCKING_SHARE = 0.75
 const COMMAND_SHARE = 0.25
 const LEAST_TIMEOUT_MS = 1500
 
-type Context = Pick<OperationContext, 'nodes' | 'onEvent' | 'signal' | 'settings'>
+type Context = Pick<OperationContext, 'nodes' | 'onEvent' | 'signal' | 'settings' | 'asideFolder'>
 
 const guards = new WeakMap<TribNode, Promise<FailoverGuard>>()
 
 /**
  * A primary that hangs until its replica has replaced it still says OK to what it finds in its sockets when it wakes up, and then drops those
- * keys. This keeps a source from deleting keys on such an OK.
+ * keys. One that is cut off from the others says OK until its node timeout. This keeps a source from deleting keys on such an OK.
  */
 export class FailoverGuard {
   /** MIGRATE's idle timeout. */
@@ -32,18 +35,19 @@ export class FailoverGuard {
   readonly commandsAtOnce: number
   private readonly target: TribNode
   private readonly targetId: string
-  private readonly replicaIds: readonly string[]
+  private readonly replicas: ReplicaWatch
+  private readonly unreplicated: UnreplicatedKeys
   private readonly context: Context
-  /** Replicas whose answer is still awaited. */
-  private readonly silentIds = new Set<string>()
   private confirming: Promise<void> | undefined
   private confirmedAtMs = -Infinity
 
-  private constructor(target: TribNode, targetId: string, replicaIds: readonly string[], nodeTimeoutMs: number, context: Context) {
+  private constructor(target: TribNode, targetId: string, replicas: ReplicaWatch, nodeTimeoutMs: number, context: Context) {
     this.target = target
     this.targetId = targetId
-    this.replicaIds = replicaIds
+    this.replicas = replicas
+    this.unreplicated = new UnreplicatedKeys(target, context)
     this.context = context
+    const { replicaIds } = replicas
     const { migrateTimeoutMs, moveBigKeys } = context.settings
     const isGiven = migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
     const wantedMs = moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(LEAST_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
@@ -60,40 +64,50 @@ export class FailoverGuard {
   }
 
   private static async read(target: TribNode, context: Context): Promise<FailoverGuard> {
-    const { myself: { nodeId }, lines } = await target.view()
-    const shard = new Set(lines.filter(({ primaryId }) => primaryId === nodeId).map((line) => line.nodeId))
-    const replicaIds = context.nodes.members.map((member) => member.nodeId).filter((id) => shard.has(id))
-    const nodeTimeoutMs = replicaIds.length === 0 ? undefined : await nodeTimeoutMsOf(target)
-    return new FailoverGuard(target, nodeId, replicaIds, nodeTimeoutMs ?? DEFAULT_NODE_TIMEOUT_MS, context)
+    const view = await target.view()
+    const replicas = ReplicaWatch.of(target, view, context.nodes)
+    const nodeTimeoutMs = replicas.replicaIds.length === 0 ? undefined : await nodeTimeoutMsOf(target)
+    return new FailoverGuard(target, view.myself.nodeId, replicas, nodeTimeoutMs ?? DEFAULT_NODE_TIMEOUT_MS, context)
+  }
+
+  /** Call it when the target has keys that their source deletes. */
+  received(keys: () => Iterable<Bytes>): void {
+    if (this.replicas.replicaIds.length > 0) this.unreplicated.add(keys)
   }
 
   /**
-   * Call it before anything that relies on the target's word. Waits while its replicas take it for failed.
+   * Call it before anything that relies on the target's word. Waits while its replicas take it for failed, or lag behind it.
    * @throws TribRefusal MOVE_FAILED if one has replaced it; ConnectFailure
    */
   async confirm(): Promise<void> {
-    if (this.replicaIds.length === 0 || performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
+    if (this.replicas.replicaIds.length === 0 || performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
     this.confirming ??= this.ask().finally(() => (this.confirming = undefined))
     await this.confirming
   }
 
-  private async ask(): Promise<void> {
-    await waitFor(this.context, async () => {
-      await this.target.view()
-      const replicas = await Promise.all(this.replicaIds.map((replicaId) => this.viewOf(replicaId)))
-      const successor = replicas.flat().find(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0)
-      if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${this.target.name} was replaced by its replica ${successor.node.name} while it received keys.`])
-      const isSuspected = replicas.flat().some(({ lines }) => lines.some(({ nodeId, flags }) => nodeId === this.targetId && (flags.has('fail') || flags.has('fail?'))))
-      return isSuspected ? `${this.target.name} was away, and a replica may be about to replace it.` : undefined
-    })
-    this.confirmedAtMs = performance.now()
+  /** Call it after the last keys. @throws as `confirm` does */
+  async finish(): Promise<void> {
+    await this.confirming
+    if (this.unreplicated.batchCount > 0) await this.ask()
   }
 
-  /** A replica that hangs takes nobody's place, and must not hold up the move. */
-  private async viewOf(replicaId: string): ReturnType<typeof reachable> {
-    if (this.silentIds.has(replicaId)) return []
-    this.silentIds.add(replicaId)
-    const asked = reachable(this.context.nodes, [replicaId]).finally(() => this.silentIds.delete(replicaId))
-    return Promise.race([asked, delay(REPLICA_MS, [], { ref: false })])
+  private async ask(): Promise<void> {
+    const { target, unreplicated } = this
+    const [startedAtMs, batchCount] = [performance.now(), unreplicated.batchCount]
+    let [awaitedOffset, hasReplicas] = [Infinity, false]
+    await waitFor(this.context, async () => {
+      const { replicas, offset, replicatedOffset } = await this.replicas.look()
+      awaitedOffset = Math.min(awaitedOffset, offset)
+      hasReplicas = replicatedOffset !== Infinity
+      const successor = replicas.find(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0)
+      const isSuspected = replicas.some(({ lines }) => lines.some(({ nodeId, flags }) => nodeId === this.targetId && (flags.has('fail') || flags.has('fail?'))))
+      const isBehind = replicatedOffset < awaitedOffset
+      if (successor !== undefined || isSuspected || (isBehind && performance.now() - startedAtMs > SAVE_AFTER_MS)) await unreplicated.save()
+      if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`])
+      if (isSuspected) return `${target.name} was away, and a replica may be about to replace it.`
+      return isBehind ? `No replica of ${target.name} keeps up with it. If one took over, keys would be lost.` : undefined
+    }, JOIN_TIMEOUT_MS, POLL_MS)
+    unreplicated.forget(batchCount, hasReplicas)
+    this.confirmedAtMs = performance.now()
   }
 }

@@ -12,7 +12,7 @@ import { counted } from '../transcript/counted.ts'
 import { keySizes } from './big-keys.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { FailoverGuard } from './failover-guard.ts'
-import { migrateCommand } from './migrate-command.ts'
+import { isLoginRefused, migrateCommand } from './migrate-command.ts'
 import { isGraceOver } from './stopping.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
 
@@ -41,6 +41,8 @@ export class KeyMover {
   private readonly batch: BatchSize
   /** The source has reached the target, and has not failed to do so since. */
   private isReached = false
+  /** The target's reply to the password, once it has refused that. */
+  private loginError: Bytes | undefined
 
   constructor(ends: MoveEnds, context: OperationContext) {
     this.ends = ends
@@ -95,6 +97,7 @@ export class KeyMover {
     for (let at = 0; at < batches.length; at += commandsAtOnce) {
       const errors = await this.sendAll(batches.slice(at, at + commandsAtOnce), false)
       for (const [i, error] of errors.entries()) if (error !== undefined) await this.settle(batches[at + i]!, error)
+      if (this.loginError !== undefined) throw this.failed(this.loginError)
     }
   }
 
@@ -102,6 +105,7 @@ export class KeyMover {
   private async reach(keys: readonly Bytes[]): Promise<void> {
     const error = await this.send(keys, false)
     if (error !== undefined) await this.settle(keys, error)
+    if (this.loginError !== undefined) throw this.failed(this.loginError)
     this.isReached = true
   }
 
@@ -110,6 +114,7 @@ export class KeyMover {
     let error: Bytes | undefined = first
     for (let attempt = 1; error !== undefined; attempt++) {
       if (error.includes('BUSYKEY')) return this.replaceBusy(keys)
+      if (isLoginRefused(error)) return this.settleWithoutLogin(keys, error)
       const attempts = error.includes('CLUSTERDOWN') ? ATTEMPTS_WHEN_DOWN : error.includes('IOERR') ? ATTEMPTS : 1
       if (error.includes('IOERR')) this.isReached = false
       if (attempt >= attempts) throw this.failed(error)
@@ -117,6 +122,13 @@ export class KeyMover {
       await delay(Math.min(RETRY_MS * attempt, 1000))
       error = await this.send(keys, false)
     }
+  }
+
+  /** The keys may be at both nodes now. The connection that has taken them there can still finish their move. */
+  private async settleWithoutLogin(keys: readonly Bytes[], loginError: Bytes): Promise<void> {
+    this.loginError = loginError
+    const error = await this.send(keys, false)
+    if (error?.includes('BUSYKEY') === true) await this.replaceBusy(keys)
   }
 
   /** @returns the error reply, if any */
@@ -128,6 +140,7 @@ export class KeyMover {
     const guard = await FailoverGuard.of(this.ends.target, this.context)
     await guard.confirm()
     const replies = await this.ends.source.sendAll(batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)), this.replyTimeoutMs)
+    guard.received(() => batches.flat())
     return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))
   }
 
@@ -136,7 +149,7 @@ export class KeyMover {
     // A big key that was let through needs the whole time.
     const timeoutMs = this.isReached || settings.moveBigKeys ? mostMs : Math.min(FIRST_TIMEOUT_MS, mostMs)
     const { source, targetAddress } = this.ends
-    return migrateCommand({ target: targetAddress, db: source.database, keys, timeoutMs, replace, credentials: access.credentials })
+    return migrateCommand({ target: targetAddress, db: source.database, keys, timeoutMs, replace, credentials: this.loginError === undefined ? access.credentials : undefined })
   }
 
   /** MIGRATE's timeout counts idle time only. A batch that makes progress may take longer. */

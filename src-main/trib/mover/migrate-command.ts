@@ -22,3 +22,8 @@ export function migrateCommand({ target, keys, timeoutMs, db, copy, replace, cre
   if (secret.length > 0) command.push(secret.length === 1 ? 'AUTH' : 'AUTH2', ...secret)
   return [...command, 'KEYS', ...keys]
 }
+
+/** MIGRATE keeps its connection, which stays logged in when the password changes. Then AUTH fails, and the keys are stored all the same. */
+export function isLoginRefused(error: Bytes): boolean {
+  return /WRONGPASS|ERR invalid password|ERR (Client sent )?AUTH/.test(error)
+}

@@ -16,6 +16,8 @@ export interface ListedReplica {
   readonly port: number
   readonly isOnline: boolean
   readonly lagS: number
+  /** The replication offset that it has acknowledged. */
+  readonly offset: number
 }
 
 /** @param info the fields of INFO replication */
@@ -23,7 +25,7 @@ export function listedReplicas(info: ReadonlyMap<string, string>): ListedReplica
   return [...info].flatMap(([field, value]) => {
     if (!/^slave\d+$/.test(field)) return []
     const facts = new Map(value.split(',').map((fact) => fact.split('=') as [string, string]))
-    return [{ host: facts.get('ip') ?? '', port: Number(facts.get('port')), isOnline: facts.get('state') === 'online', lagS: Number(facts.get('lag')) }]
+    return [{ host: facts.get('ip') ?? '', port: Number(facts.get('port')), isOnline: facts.get('state') === 'online', lagS: Number(facts.get('lag')), offset: Number(facts.get('offset')) }]
   })
 }
 

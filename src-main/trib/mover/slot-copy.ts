@@ -4,6 +4,7 @@ import { requestBytes } from '../../engine/resp/request-bytes.ts'
 import type { TribListener } from '../event.ts'
 import { dropCopies, dropOwnCopies, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
+import type { FailoverGuard } from './failover-guard.ts'
 import { fingerprintOf } from './fingerprint.ts'
 import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, KEYS_IN_ONE_DEL, NOTHING_DONE, TTLS_CAME } from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
@@ -21,8 +22,8 @@ export interface CopyEnds {
   readonly source: TribNode
   readonly target: TribNode
   readonly targetId: string
-  /** Called before the source deletes keys. Throws if the target's word no longer counts. */
-  readonly confirmTarget: () => Promise<void>
+  /** Asked before the source deletes keys. */
+  readonly guard: Pick<FailoverGuard, 'confirm' | 'received'>
   /** How many milliseconds the target's clock is ahead of the source's. */
   readonly clockDifferenceMs: number
   readonly onEvent: TribListener
@@ -194,14 +195,16 @@ export class SlotCopy {
 
   /** Runs a hand-over script and reports which keys it has deleted. The target was just seen to have them. */
   private async evaluate(args: readonly Bytes[], keys: () => Iterable<Bytes>): Promise<RespValue> {
-    const { source, target, confirmTarget, onEvent, onUnanswered } = this.ends
-    await confirmTarget()
+    const { source, target, guard, onEvent, onUnanswered } = this.ends
+    await guard.confirm()
     const reply = await source.send(['EVAL', ...args], PATIENT_MS).catch((error: unknown) => {
       onUnanswered(this.slot)
       throw error
     })
+    if (reply.type !== 'integer') return reply
+    guard.received(keys)
     // The list of keys is only made if somebody reads it.
-    if (reply.type === 'integer') onEvent({ kind: 'deletion', node: source.name, seenAt: target.name, commandCount: Math.ceil(Number(reply.value) / KEYS_IN_ONE_DEL), get keys() { return [...keys()] } })
+    onEvent({ kind: 'deletion', node: source.name, seenAt: target.name, commandCount: Math.ceil(Number(reply.value) / KEYS_IN_ONE_DEL), get keys() { return [...keys()] } })
     return reply
   }
 

@@ -82,7 +82,7 @@ export class SlotMover {
     this.guard = facts.guard
     this.sourceRun = facts.sourceRun
     const { onEvent, settings } = context
-    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, confirmTarget: () => facts.guard.confirm(), onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
+    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, guard: facts.guard, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
   }
 
   /** @throws TribRefusal if the nodes can't do it, before anything has changed */
@@ -99,6 +99,7 @@ export class SlotMover {
   async run(): Promise<void> {
     try {
       await this.moveAll()
+      await this.guard.finish()
     } catch (error) {
       if (isStop(error)) throw await stoppedMove(this.move, this.source, this.target)
       if (!(error instanceof TribRefusal) || !ANSWERED.includes(error.code)) await this.clearUp()

@@ -23,6 +23,10 @@ export interface MoveVerification {
 }
 
 export interface OperationVerification extends MoveVerification {
+  /** Whether a primary was restarted, flushed or replaced since the operation began. */
+  readonly isDisturbed: boolean
+  /** Compares everything, before a step that would make a loss worse. @throws TribRefusal KEYS_MISSING */
+  refuseMissingKeys(): Promise<void>
   /** Call it before a restore or an import sends keys. @throws TribRefusal, ConnectFailure */
   expectArrivals(expectation: Expectation): Promise<void>
   /** Call it when they have been sent. @returns false if they could not be fully verified @throws TribRefusal KEYS_MISSING */

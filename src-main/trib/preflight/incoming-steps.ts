@@ -10,6 +10,7 @@ import { IncomingKeys } from './incoming.ts'
 interface Asking {
   readonly sourceAccess?: TribAccess | undefined
   readonly settings?: MoveSettings | undefined
+  readonly signal?: AbortSignal | undefined
 }
 
 /** Whoever planned the operation has heard the warnings. */
@@ -32,11 +33,11 @@ async function askAboutFiles(step: RestoreKeysStep, owners: KeyOwners, { setting
   await survey.incoming.refuseUnfit(step.folder, { settings, onEvent })
 }
 
-async function askAboutServer(step: ImportKeysStep, owners: KeyOwners, { sourceAccess, settings }: Asking): Promise<void> {
+async function askAboutServer(step: ImportKeysStep, owners: KeyOwners, { sourceAccess, settings, signal }: Asking): Promise<void> {
   const source = await connectSource(step, sourceAccess)
   try {
     const incoming = await IncomingKeys.for(owners)
-    await incoming.addServer(source)
+    await incoming.addServer(source, { replace: step.replace || settings?.replace === true, signal })
     await incoming.refuseUnfit(source.name, { settings, onEvent })
   } finally {
     source.close()

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { least } from '../../engine/extremes.ts'
 import type { KeyOwners } from '../backup/key-owners.ts'
 import { formatOf, leastMemoryBytes, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
@@ -8,23 +9,28 @@ import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { areAlike, MOST_PAYLOAD_BYTES, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
-import { bytesPerKey, refuseWithoutRoom, roomAt, unknownRoom, type Room } from './room.ts'
+import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, unknownRoom, type Room } from './room.ts'
 
 /** What one primary would be sent. */
 interface Share {
   /** One of each format. */
   readonly payloads: Map<string, Payload>
   readonly room: Room | undefined
-  /** Of the keys that it lacks. Only measured if it has a limit. */
+  /** What it needs beyond what it has. Only measured if it has a limit. */
   sizeBytes: number
+}
+
+interface SizedKey {
+  readonly key: Bytes
+  readonly sizeBytes: number
 }
 
 /** What a server needs for a key beside its name and value. */
 const KEY_OVERHEAD_BYTES = 16
-const SAMPLE_KEYS = 10_000
 
 /** The preflight of keys that come from outside the cluster, by a restore or an import. */
 export class IncomingKeys {
@@ -54,25 +60,48 @@ export class IncomingKeys {
     }
   }
 
-  /** Adds the keys of a server's selected database, judging by a sample. @throws TribRefusal, ConnectFailure */
-  async addServer(source: TribNode): Promise<void> {
-    const names: Bytes[] = []
-    for await (const keys of scanKeys(source)) if (names.push(...keys) >= SAMPLE_KEYS) break
-    const scale = names.length < SAMPLE_KEYS ? 1 : (await source.databaseSize()) / names.length
-    const sizes = await keySizes(source, names)
-    const sample = (await lookAtKeys(source, names)).flatMap((one, i) => (one === undefined || one.type === 'none' ? [] : [{ ...one, sizeBytes: sizes[i]! }]))
-    const usualBytes = sizes.includes(0) ? await bytesPerKey(source) : 0
-    for (const [owner, own] of this.owners.group(sample)) {
-      const share = this.shares.get(owner)!
-      for (const [type, keys] of Map.groupBy(own.filter(({ sizeBytes }) => sizeBytes <= MOST_PAYLOAD_BYTES), (one) => one.type)) {
-        const dump = await source.send(['DUMP', keys[0]!.key], PATIENT_MS)
-        if (dump.type === 'bulk') share.payloads.set(type, { type, dump: dump.bytes })
+  /**
+   * Adds the keys of a server's selected database, judging by a sample if there are many.
+   * @throws TribRefusal, ConnectFailure
+   */
+  async addServer(source: TribNode, { replace, signal }: { readonly replace: boolean; readonly signal?: AbortSignal | undefined }): Promise<void> {
+    const shares = [...this.shares.values()]
+    const most = await keysToMeasure(source, least(shares.map(({ room }) => room?.freeBytes ?? Infinity)))
+    let seenCount = 0
+    for await (const keys of scanKeys(source)) {
+      refuseStopped(signal)
+      const sizes = await keySizes(source, keys)
+      const usualBytes = sizes.includes(0) ? await bytesPerKey(source) : 0
+      const sized = keys.map((key, i) => ({ key, sizeBytes: sizes[i] || usualBytes }))
+      for (const [owner, own] of this.owners.group(sized)) {
+        if (seenCount < SAMPLE_KEYS) await this.addPayloads(source, owner, own)
+        await this.addSizes(owner, own, replace)
       }
-      const present = new Set(await whatIsThere(owner, own.map(({ key }) => key)))
-      this.presentCount += Math.round(scale * present.size)
-      if (share.room === undefined) continue
-      for (const { key, sizeBytes } of own) if (!present.has(key)) share.sizeBytes += scale * (sizeBytes || usualBytes)
+      if ((seenCount += keys.length) >= most) break
     }
+    const scale = seenCount < most ? 1 : (await source.databaseSize()) / seenCount
+    this.presentCount = Math.round(scale * this.presentCount)
+    for (const share of shares) share.sizeBytes *= scale
+  }
+
+  private async addPayloads(source: TribNode, owner: TribNode, keys: readonly SizedKey[]): Promise<void> {
+    const { payloads } = this.shares.get(owner)!
+    for (const one of await lookAtKeys(source, keys.filter(({ sizeBytes }) => sizeBytes <= MOST_PAYLOAD_BYTES).map(({ key }) => key))) {
+      if (one === undefined || one.type === 'none' || payloads.has(one.type)) continue
+      const dump = await source.send(['DUMP', one.key], PATIENT_MS)
+      if (dump.type === 'bulk') payloads.set(one.type, { type: one.type, dump: dump.bytes })
+    }
+  }
+
+  /** A key that is overwritten needs only what it is larger by. */
+  private async addSizes(owner: TribNode, keys: readonly SizedKey[], replace: boolean): Promise<void> {
+    const share = this.shares.get(owner)!
+    const present = await whatIsThere(owner, keys.map(({ key }) => key))
+    this.presentCount += present.length
+    if (share.room === undefined) return
+    const sizes = replace ? await keySizes(owner, present) : []
+    const freed = new Map(present.map((key, i) => [key, sizes[i] || Infinity]))
+    for (const { key, sizeBytes } of keys) share.sizeBytes += Math.max(0, sizeBytes - (freed.get(key) ?? 0))
   }
 
   /** @throws TribRefusal TARGET_REFUSES if a primary cannot load its keys, or has no room for them; ConnectFailure */

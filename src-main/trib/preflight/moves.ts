@@ -13,7 +13,7 @@ import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseForbiddenKeys } from './key-rights.ts'
 import { areAlike, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
-import { refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
+import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
 export interface ComingMove {
@@ -39,7 +39,7 @@ const SAFE_SHARE_OF_ROOM = 0.5
  * Asks the servers whether these moves can be done without losing a key. Changes nothing.
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
-export async function preflightMoves(moves: readonly ComingMove[], settings: MoveSettings): Promise<Preflight> {
+export async function preflightMoves(moves: readonly ComingMove[], settings: MoveSettings, signal?: AbortSignal): Promise<Preflight> {
   const keyByKey = new Map<number, string>()
   const warnings = new Set<string>()
   const take = (some: readonly ComingMove[], { obstacle, warning }: Finding): void => {
@@ -48,7 +48,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
   }
   for (const move of moves) for (const check of [checkVersion, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
-    take(own, await checkRoom(target, own, settings))
+    take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
   }
   for (const [source, own] of Map.groupBy(moves, (move) => move.source)) take(own, await checkLastSlot(source, own))
@@ -136,13 +136,13 @@ async function checkLastSlot(source: TribNode, moves: readonly ComingMove[]): Pr
   ])
 }
 
-async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings): Promise<Finding> {
+async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings, signal: AbortSignal | undefined): Promise<Finding> {
   const room = await roomAt(target)
   if (room === undefined) return unknownRoom(target).then((warning) => ({ warning, obstacle: warning }))
   // A source that has given away its last slot is a replica now. In a rollback it drops what it holds before it gets its keys back.
   if ((await target.view()).myself.role === 'replica') return { obstacle: `${target.name} has little room left under maxmemory.` }
   let sizeBytes = 0
-  for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)))
+  for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)), await keysToMeasure(source, room.freeBytes / moves.length), signal)
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
   if (room.evicts && allowsEviction !== true) return { obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }
   return { warning, obstacle: sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM ? `${target.name} has little room left under maxmemory.` : undefined }

@@ -104,5 +104,5 @@ export async function preflightPlanned(view: ClusterView, moves: readonly SlotMo
 
 async function afterTrim(moves: readonly ComingMove[], settings: MoveSettings, waiting: Waiting): Promise<Preflight> {
   for (const target of new Set(moves.map((move) => move.target))) await waitForTrim(target, waiting)
-  return preflightMoves(moves, settings)
+  return preflightMoves(moves, settings, waiting.signal)
 }

@@ -1,9 +1,9 @@
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
-import { sampleKeys } from '../key-sample.ts'
+import { sampleNames } from '../key-sample.ts'
 import { keySizes } from '../mover/big-keys.ts'
-import { TribRefusal } from '../refusal.ts'
+import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -19,7 +19,9 @@ export interface Room {
 }
 
 /** Only nodes with a limit are measured, so this may be generous. */
-const MEASURED_KEYS = 10_000
+export const SAMPLE_KEYS = 10_000
+/** This takes some seconds. */
+const MOST_MEASURED_KEYS = 1_000_000
 /** For the buffers of connections and of the cluster bus. */
 export const RESERVE_BYTES = 500_000
 
@@ -52,19 +54,26 @@ async function memoryFacts(node: TribNode): Promise<ReadonlyMap<string, string> 
   return new Map([['maxmemory', limit], ['maxmemory_policy', policy], ['used_memory', used ?? '0']])
 }
 
+/** How many keys to measure. A sample may miss one huge key, so it is enough only if all of the server's data would fit. @throws ConnectFailure */
+export async function keysToMeasure(source: TribNode, freeBytes: number): Promise<number> {
+  return Number((await memoryFacts(source))?.get('used_memory') ?? Infinity) <= freeBytes ? SAMPLE_KEYS : MOST_MEASURED_KEYS
+}
+
 /**
- * The memory that a node's keys of some slots take, by MEMORY USAGE of a sample. Where that is forbidden, by the node's bytes per key.
+ * The memory that a node's keys of some slots take, by MEMORY USAGE. Where that is forbidden, by the node's bytes per key.
  * @param counts how many keys the node has of each slot
+ * @param most above this many keys, a sample is measured
  * @throws TribRefusal, ConnectFailure
  */
-export async function sizeOfKeys(node: TribNode, counts: ReadonlyMap<number, number>): Promise<number> {
-  const sample = await sampleKeys(node, counts, MEASURED_KEYS)
-  let measuredBytes = 0
-  for (const [database, keys] of Map.groupBy(sample, (key) => key.database)) {
-    for (const size of await keySizes(await node.inDatabase(database), keys.map(({ key }) => key))) measuredBytes += size
+export async function sizeOfKeys(node: TribNode, counts: ReadonlyMap<number, number>, most: number, signal: AbortSignal | undefined): Promise<number> {
+  let [measuredCount, measuredBytes] = [0, 0]
+  for await (const { database, names } of sampleNames(node, counts, most)) {
+    refuseStopped(signal)
+    measuredCount += names.length
+    for (const size of await keySizes(database, names)) measuredBytes += size
   }
   const keyCount = [...counts.values()].reduce((sum, count) => sum + count, 0)
-  return Math.round(keyCount * (measuredBytes > 0 ? measuredBytes / sample.length : await bytesPerKey(node)))
+  return Math.round(keyCount * (measuredBytes > 0 ? measuredBytes / measuredCount : await bytesPerKey(node)))
 }
 
 export async function bytesPerKey(node: TribNode): Promise<number> {

@@ -1,23 +1,26 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { least } from '../../engine/extremes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import { librariesToCarry } from '../function-libraries.ts'
+import { BigImportKeys } from '../import/big-import-keys.ts'
 import { BringBack } from '../import/bring-back.ts'
 import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
+import { restoreOverwritten } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
-import { migrateCommand } from '../mover/migrate-command.ts'
+import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
-import { TribRefusal } from '../refusal.ts'
-import { dropCopies } from '../safe-deletion.ts'
+import { refuseStopped, TribRefusal } from '../refusal.ts'
+import { dropCopies, whatIsThere } from '../safe-deletion.ts'
 import { serverWords } from '../server-words.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keysOfServer } from '../verify/coming-keys.ts'
@@ -53,11 +56,10 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     }
     const source = await connectSource(step, context.sourceAccess)
     try {
-      if (step.replace) context.onEvent({ kind: 'warning', text: 'What --replace has overwritten in the cluster does not come back.' })
       await (await BringBack.to(source, step, context)).all(step.movedKeysPath)
       const libraries = await librariesToCarry(source, () => undefined)
       if (libraries.size > 0) context.onEvent({ kind: 'warning', text: `Function libraries that were copied stay in the cluster: ${[...libraries.keys()].join(', ')}` })
-      overwrittenByImport(context)?.tell(context.nodes.nameOf(context.nodes.primaryIds[0]!))
+      await restoreOverwritten(context)
       removeMovedKeys(step.movedKeysPath)
     } finally {
       source.close()
@@ -67,9 +69,6 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     if (movedKeysPath !== undefined) removeMovedKeys(movedKeysPath)
   },
 }
-
-/** MIGRATE keeps its connection, which stays logged in when the password changes. Then AUTH fails, and the key is stored all the same. */
-const MAY_HAVE_ARRIVED = /^IOERR|WRONGPASS/
 
 interface Failure {
   readonly key: Bytes
@@ -105,18 +104,40 @@ class ImportRun {
     await this.recall()
     await this.prepare()
     // A guard must know a node's replicas before one of them takes over.
-    await this.guardsOf(this.owners.nodeIds)
+    const guards = await this.guardsOf(this.owners.nodeIds)
+    const bigKeys = await BigImportKeys.of(this.source, this.owners, this.context)
     const keyCount = await this.source.databaseSize()
     this.context.onEvent({ kind: 'note', text: `*** Importing ${keyCount} keys from DB ${this.step.db}` })
     this.context.meter.expect(0, keyCount)
     for await (const keys of scanKeys(this.source)) {
-      this.refuseStopped()
-      for (const some of this.context.meter.portions(keys.filter((key) => !this.copiedBefore.has(key)))) await this.importBatch(some)
+      refuseStopped(this.context.signal)
+      for (const some of this.context.meter.portions(await bigKeys.without(await this.notCopied(keys)))) await this.importBatch(some)
     }
+    await Promise.all(guards.map((guard) => guard.finish()))
     this.overwritten?.tell(this.context.nodes.nameOf(this.owners.nodeIds[0]!))
     this.refuseFailures(keyCount)
+    bigKeys.refuse()
+    if (!this.step.copy) await this.doubtKeysLeft()
     await this.context.verification?.watchServer(this.source)
     await this.context.verification?.checkArrivals()
+  }
+
+  /** A copy that is gone was deleted by a client, unless a node may have lost its data. */
+  private async notCopied(keys: readonly Bytes[]): Promise<Bytes[]> {
+    const copied = new Set(keys.filter((key) => this.copiedBefore.has(key)))
+    if (this.context.verification?.isDisturbed !== true) return keys.filter((key) => !copied.has(key))
+    const present = await Promise.all([...Map.groupBy(copied, (key) => this.owners.ownerOf(key))].map(async ([ownerId, own]) => whatIsThere(await this.context.nodes.get(ownerId), own)))
+    const kept = new Set(present.flat())
+    return keys.filter((key) => !kept.has(key))
+  }
+
+  /** DBSIZE alone would also count keys that have expired. */
+  private async doubtKeysLeft(): Promise<void> {
+    const { source, context } = this
+    for await (const keys of scanKeys(source)) {
+      if (keys.length === 0) continue
+      return context.verification?.doubt(`${source.name} still has ${counted(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`)
+    }
   }
 
   /** Loads the function libraries, and lets the verification read the source. */
@@ -127,10 +148,6 @@ class ImportRun {
     const libraries = await carryLibraries(await librariesToCarry(source, () => undefined), await presentPrimaries(context), { ...context, replace })
     const read = (): Promise<ComingKeys> => keysOfServer(source, context.signal, this.movedBefore)
     await context.verification?.expectArrivals({ read, replace: replace && context.touched.length === 0, libraries, source })
-  }
-
-  private refuseStopped(): void {
-    if (this.context.signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
   }
 
   /** Reads what an earlier process has sent. Keys that have arrived must not be overwritten with the source's value again. */
@@ -149,14 +166,17 @@ class ImportRun {
   private async importBatch(keys: readonly Bytes[]): Promise<void> {
     if (keys.length === 0) return
     await this.context.meter.admit(keys.length, this.context.signal, () => keySizes(this.source, keys))
-    this.refuseStopped()
+    refuseStopped(this.context.signal)
     const targets = keys.map((key) => this.owners.ownerOf(key))
     for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.save(await this.context.nodes.get(ownerId), own)
-    const guards = await this.guardsOf([...new Set(targets)])
+    const ownerIds = [...new Set(targets)]
+    const guards = await this.guardsOf(ownerIds)
     const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))
     for (let at = 0; at < keys.length; at += atOnce) {
       await Promise.all(guards.map((guard) => guard.confirm()))
-      await this.migrate(keys.slice(at, at + atOnce), targets.slice(at, at + atOnce), least(guards.map(({ timeoutMs }) => timeoutMs)))
+      const some = keys.slice(at, at + atOnce)
+      await this.migrate(some, targets.slice(at, at + atOnce), least(guards.map(({ timeoutMs }) => timeoutMs)))
+      if (!this.step.copy) guards.forEach((guard, i) => guard.received(() => some.filter((key) => this.owners.ownerOf(key) === ownerIds[i])))
     }
   }
 
@@ -175,13 +195,15 @@ class ImportRun {
     for (const [i, reply] of replies.entries()) {
       const key = keys[i]!
       const error = reply.type === 'error' && !(await this.arrivedBefore(key, targets[i]!, reply.message)) ? serverWords(reply.message) : undefined
-      if (error !== undefined) (MAY_HAVE_ARRIVED.test(error) ? unheardOf : stayed).push(key)
+      if (error !== undefined) (error.startsWith('IOERR') || isLoginRefused(error) ? unheardOf : stayed).push(key)
       if (replyBytes(reply) === 'NOKEY') stayed.push(key)
       if (error !== undefined) this.failures.push({ key, message: error })
       this.context.onEvent({ kind: 'note', text: `Migrating ${keyText(key)} to ${this.context.nodes.nameOf(targets[i]!)}: ${error ?? replyBytes(reply) ?? 'already there'}` })
     }
     this.moved?.settled(stayed, unheardOf)
     this.context.meter.keysMoved(keys.length)
+    const refused = replies.find((reply) => reply.type === 'error' && isLoginRefused(reply.message))
+    if (refused?.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
   }
 
   private replaces(key: Bytes): boolean {

@@ -19,6 +19,7 @@ export const restart: StepSpec<RestartStep> = {
     const node = await context.nodes.get(nodeId).catch(unreachable)
     if (node !== undefined && (await runIdOf(node)) === step.runId) await askForRestart(step, node, context)
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
+    await context.verification?.refuseMissingKeys()
   },
   undo: async () => undefined,
 }

@@ -5,7 +5,7 @@ import { hasExpiringFields, typeOfPayload } from '../../engine/replication/rdb/p
 import { lookAtKeys, type SampledKey } from '../key-sample.ts'
 import { scanKeys } from '../key-scan.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
-import { TribRefusal } from '../refusal.ts'
+import { refuseStopped } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComingKeys } from './expectation.ts'
 import { SlotTally } from './slot-tally.ts'
@@ -76,8 +76,4 @@ export async function keysOfServer(source: TribNode, signal: AbortSignal | undef
     for (const one of await lookAtKeys(source, keys)) if (one !== undefined && one.type !== 'none') listing.add({ ...one, database: 0 })
   }
   return listing.result()
-}
-
-function refuseStopped(signal: AbortSignal | undefined): void {
-  if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
 }

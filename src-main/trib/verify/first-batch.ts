@@ -1,15 +1,66 @@
+import { rmSync } from 'node:fs'
+import { least } from '../../engine/extremes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
-import { keepAside } from '../backup/keep-aside.ts'
+import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
 import type { SampledKey } from '../key-sample.ts'
 import { keySizes } from '../mover/big-keys.ts'
+import type { SlotMove } from '../plan/plan-primary.ts'
 import { readableBytes } from '../read-portions.ts'
+import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
+import { Comparison, type Compared, type ComparisonContext } from './comparison.ts'
+import type { VerifiedScope } from './scope.ts'
+import type { Snapshot } from './snapshot.ts'
 
 /** A move with no more keys than this is its own first batch. */
 const BATCH_KEYS = 200
 /** What is saved of a first batch at most. */
 const SAVED_BYTES = 64_000_000
 const SAVED_KEY_BYTES = 4_000_000
+
+/** The first slots of each atomic migration. Their keys stay on disk until they are verified. */
+export class FirstBatches {
+  private readonly firstFolder: string
+  private readonly scope: VerifiedScope
+  private readonly context: ComparisonContext
+  /** By the lowest slot of each. */
+  private readonly open = new Map<number, { readonly comparison: Comparison; readonly folder: string }>()
+
+  constructor(firstFolder: string, scope: VerifiedScope, context: ComparisonContext) {
+    this.firstFolder = firstFolder
+    this.scope = scope
+    this.context = context
+  }
+
+  /** @returns the slots that go first @throws TribRefusal, ConnectFailure */
+  async begin({ sourceId, targetId, slots }: SlotMove, before: Snapshot): Promise<readonly number[]> {
+    const batch = chooseFirstBatch(slots, new Map(before.counts), before.sample)
+    if (batch.length === 0) return batch
+    // A snapshot of its own, because the fewer commands clients send between the two, the fewer missing keys these can excuse.
+    const comparison = await Comparison.begin({ ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch }, this.context)
+    const folder = unusedFolder(this.firstFolder)
+    this.open.set(least(batch), { comparison, folder })
+    await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch((error: unknown) => {
+      if (!(error instanceof TribRefusal)) throw error
+      this.context.onEvent({ kind: 'warning', text: `The first batch moves without a copy on disk: ${error.message}` })
+    })
+    return batch
+  }
+
+  /** If these slots were a first batch, compares them. Their copy is deleted unless `refuseLoss` throws. */
+  async check(slots: readonly number[], targetId: string, refuseLoss: (compared: Compared, folder: string) => void): Promise<void> {
+    const first = this.open.get(least(slots))
+    if (first === undefined) return
+    refuseLoss(await first.comparison.compareSlots(slots, targetId), first.folder)
+    rmSync(first.folder, { recursive: true, force: true })
+    this.open.delete(least(slots))
+  }
+
+  dropAll(): void {
+    for (const { folder } of this.open.values()) rmSync(folder, { recursive: true, force: true })
+    this.open.clear()
+  }
+}
 
 /**
  * For each type in the sample, the smallest slot that has a key of it.
@@ -32,7 +83,7 @@ export function chooseFirstBatch(slots: readonly number[], counts: ReadonlyMap<n
  * Saves keys in the format of a backup, as far as they are small.
  * @throws TribRefusal, ConnectFailure
  */
-export async function saveFirstBatch(source: TribNode, keys: readonly SampledKey[], folder: string): Promise<void> {
+async function saveFirstBatch(source: TribNode, keys: readonly SampledKey[], folder: string): Promise<void> {
   let savedBytes = 0
   const mostKeyBytes = Math.min(SAVED_KEY_BYTES, await readableBytes(source))
   for (const [database, own] of Map.groupBy(keys, (key) => key.database)) {

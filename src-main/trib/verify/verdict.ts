@@ -126,7 +126,8 @@ function mostDoubt(evidence: Evidence): number {
   return isDisturbed(evidence) && evidence.isPartial !== true ? DISTURBED_SHARE * keyCountOf(evidence.before) + SUSPECT_KEYS : Infinity
 }
 
-function isDisturbed({ activity }: Evidence): boolean {
+/** Whether a primary was restarted, flushed or replaced. */
+export function isDisturbed({ activity }: Pick<Evidence, 'activity'>): boolean {
   return activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
 }
 

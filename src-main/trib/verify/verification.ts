@@ -1,6 +1,5 @@
-import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { least } from '../../engine/extremes.ts'
 import type { Arrived, TribEvent, Verified } from '../event.ts'
 import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
 import { settle } from '../operation/settle.ts'
@@ -10,16 +9,17 @@ import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { TribRefusal } from '../refusal.ts'
 import { counted } from '../transcript/counted.ts'
 import type { TribNode } from '../trib-node.ts'
-import { unusedFolder } from '../backup/keep-aside.ts'
 import { Arrivals } from './arrivals.ts'
 import { loadBaseline, removeBaseline, saveBaseline } from './baseline.ts'
 import { Comparison, type Compared } from './comparison.ts'
 import { EvictionWatch } from './eviction-watch.ts'
 import type { Expectation } from './expectation.ts'
-import { chooseFirstBatch, saveFirstBatch } from './first-batch.ts'
+import { FirstBatches } from './first-batch.ts'
 import { shardMembers, unlessGone } from './holders.ts'
+import { receiverWarnings } from './receivers.ts'
 import { disturbanceLines, failureLines, failureReport, verifiedOf } from './report.ts'
 import { scopeOf, type VerifiedScope } from './scope.ts'
+import { isDisturbed } from './verdict.ts'
 
 export interface VerificationRequest {
   readonly plan: OperationPlan
@@ -28,11 +28,6 @@ export interface VerificationRequest {
   readonly folder: string
   /** Whether to go on if keys that an earlier verification found missing are still missing. */
   readonly acceptsMissingKeys: boolean
-}
-
-interface FirstBatch {
-  readonly comparison: Comparison
-  readonly folder: string
 }
 
 /**
@@ -62,8 +57,7 @@ class Verification implements OperationVerification {
   private readonly scope: VerifiedScope
   private readonly context: OperationContext
   private comparison: Comparison
-  /** By the lowest slot of each. */
-  private readonly firstBatches = new Map<number, FirstBatch>()
+  private readonly firstBatches: FirstBatches
   private readonly movedSlots = new Map<string, number[]>()
   private readonly others = new EvictionWatch()
   private hasDoubts = false
@@ -83,6 +77,7 @@ class Verification implements OperationVerification {
     this.scope = scope
     this.context = context
     this.comparison = comparison
+    this.firstBatches = new FirstBatches(join(request.folder, 'aside', `${request.operationId}-first-batch`), scope, context)
   }
 
   /**
@@ -110,28 +105,17 @@ class Verification implements OperationVerification {
     this.comparison.note(event)
   }
 
-  async firstBatch({ sourceId, targetId, slots }: SlotMove): Promise<readonly number[]> {
-    const { before } = this.comparison
-    const batch = chooseFirstBatch(slots, new Map(before.counts), before.sample)
-    if (batch.length === 0) return batch
-    // A snapshot of its own, because the fewer commands clients send between the two, the fewer missing keys these can excuse.
-    const comparison = await Comparison.begin({ ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch }, this.context)
-    const folder = unusedFolder(join(this.request.folder, 'aside', `${this.request.operationId}-first-batch`))
-    this.firstBatches.set(least(batch), { comparison, folder })
-    await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch((error: unknown) => {
-      if (!(error instanceof TribRefusal)) throw error
-      this.context.onEvent({ kind: 'warning', text: `The first batch moves without a copy on disk: ${error.message}` })
-    })
-    return batch
+  get isDisturbed(): boolean {
+    return isDisturbed({ activity: Object.values(this.comparison.activity) })
+  }
+
+  firstBatch(move: SlotMove): Promise<readonly number[]> {
+    return this.firstBatches.begin(move, this.comparison.before)
   }
 
   async afterBatch({ targetId, slots }: SlotMove): Promise<void> {
     if (this.failure !== undefined) throw this.failure.refusal
-    const first = this.firstBatches.get(least(slots))
-    if (first !== undefined) {
-      this.refuseLoss(await first.comparison.compareSlots(slots, targetId), first.folder)
-      this.dropFirstBatch(least(slots))
-    }
+    await this.firstBatches.check(slots, targetId, (compared, folder) => this.refuseLoss(compared, folder))
     if (this.scope.slots !== undefined || this.comparison.before.counts.length === 0) return
     this.movedSlots.set(targetId, [...(this.movedSlots.get(targetId) ?? []), ...slots])
     const compared = await this.comparison.compareSlots(slots, targetId)
@@ -162,6 +146,10 @@ class Verification implements OperationVerification {
     for (const nodeId of this.scope.nodeIds) this.refuseEviction(nodeId, 'keys')
   }
 
+  async refuseMissingKeys(): Promise<void> {
+    this.refuseLoss(await this.comparison.compareAll())
+  }
+
   doubt(text: string): void {
     this.hasDoubts = true
     this.context.onEvent({ kind: 'warning', text })
@@ -172,11 +160,12 @@ class Verification implements OperationVerification {
     const compared = await this.comparison.compareAll()
     for (const targetId of this.movedSlots.keys()) this.refuseEviction(targetId)
     this.refuseLoss(compared)
-    for (const slot of this.firstBatches.keys()) this.dropFirstBatch(slot)
+    this.firstBatches.dropAll()
     // A rollback may have brought them back.
     if (this.givenUp !== undefined && countOf((await this.givenUp.comparison.compareAll()).verdict) === 0) this.writtenOffCount -= this.givenUp.count
     await this.watchOtherShards()
     for (const { name, count } of this.others.evictions) this.doubt(`${name} has evicted ${counted(count, 'key')} meanwhile.`)
+    for (const text of await receiverWarnings(compared.evidence, this.context)) this.doubt(text)
     if (compared.verdict.outcome === 'unsure') for (const text of disturbanceLines(compared.evidence)) this.doubt(text)
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return { ...verified, isComplete: verified.isComplete && !this.hasDoubts && this.arrived?.isComplete !== false, ...(this.arrived && { arrived: this.arrived }) }
@@ -224,11 +213,6 @@ class Verification implements OperationVerification {
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
     this.evictedCounts.set(targetId, count)
     throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
-  }
-
-  private dropFirstBatch(slot: number): void {
-    rmSync(this.firstBatches.get(slot)!.folder, { recursive: true, force: true })
-    this.firstBatches.delete(slot)
   }
 
   private save(isAtRest: boolean): void {

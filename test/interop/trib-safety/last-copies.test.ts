@@ -1,32 +1,16 @@
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../support/free-ports.ts'
-import { startNode, type TestNode } from '../../support/redis-nodes.ts'
+import { startNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import type { TribCluster } from '../trib-cluster.ts'
+import { fill, leaveRoom, noise, numberIn, withServer } from './import-lab.ts'
 import { namesIn, operationIn, sizesOf, slotsAt, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess, openSlots } from './move-lab.ts'
 
 const WHAT = 'keys that trib could cost on the side'
-const numberIn = async (node: TestNode, field: string): Promise<number> => Number(new RegExp(`^${field}:(\\d+)`, 'm').exec(await node.text('info', 'all'))![1])
-const fill = (node: TestNode, names: readonly string[], value: string, ...options: (string | number)[]): Promise<unknown> => Promise.all(names.map((name) => node.call('set', name, value, ...options)))
-const noise = (sizeBytes: number): string => Array.from({ length: sizeBytes / 8 }, (_, i) => Math.imul(i + 1, 2_654_435_761).toString(36).padStart(8, 'x')).join('')
-
-async function leaveRoom(node: TestNode, roomBytes: number, policy = 'allkeys-lru'): Promise<void> {
-  // A client's buffers shrink within seconds, and would then count as room.
-  await until('buffers have shrunk', async () => (await numberIn(node, 'mem_clients_normal')) < 300_000, 20_000)
-  await node.call('config', 'set', 'maxmemory-policy', policy, 'maxmemory', (await numberIn(node, 'used_memory')) + roomBytes)
-}
-
-async function withServer() {
-  const { cluster } = await threePrimaries('redis-7.4')
-  const server = await startNode('redis-7.4', (await freePorts(1))[0]!, ['--save', '', '--enable-debug-command', 'yes'])
-  onTestFinished(() => server.stop())
-  const from = ['import', cluster.address(0), '--from', `127.0.0.1:${server.port}`]
-  return { cluster, server, from, live: (...options: string[]) => new ImportProcess([...from, '--live', ...options], cluster.journalFolder) }
-}
 
 async function followAdvice(cluster: TribCluster, output: string): Promise<void> {
   for (const command of /former values back: (.+)/.exec(output)![1]!.split(' && ')) expectSuccess(await cluster.trib(...command.split(' ').slice(2)))

@@ -19,7 +19,7 @@ it.each([
   const before = contentOf(source)
   const changed = keys.slice(KEYS - changes)
   source.when(/^EVAL/, () => changed.forEach((key) => source.run('SET', key, 'changed')))
-  const copy = new SlotCopy({ ...(await ends), clockDifferenceMs: 0, onEvent: () => undefined, confirmTarget: async () => undefined, onUnanswered: () => undefined }, SLOT)
+  const copy = new SlotCopy({ ...(await ends), clockDifferenceMs: 0, onEvent: () => undefined, guard: { confirm: async () => undefined, received: () => undefined }, onUnanswered: () => undefined }, SLOT)
   expect(await copy.run(KEYS, new SlotTextReader((await ends).source))).toEqual({ isOpen: true, movedCount: KEYS - changes })
   expect(source.keysIn(SLOT)).toEqual(changed)
   for (const key of changed) before.delete(key)

@@ -30,7 +30,7 @@ beforeEach(() => {
 
 async function copier(isThrottled = false): Promise<SlotCopier> {
   const meter = { isThrottled, admit: async (count: number) => metered.admitted.push(count), keysMoved: (count: number) => metered.moved.push(count) }
-  const ends = { ...(await cluster.ends()), clockDifferenceMs: 0, onEvent: () => undefined, confirmTarget: async () => undefined, onUnanswered: () => undefined }
+  const ends = { ...(await cluster.ends()), clockDifferenceMs: 0, onEvent: () => undefined, guard: { confirm: async () => undefined, received: () => undefined }, onUnanswered: () => undefined }
   return new SlotCopier(ends, cluster.context({ meter: meter as unknown as MoveMeter }))
 }
 

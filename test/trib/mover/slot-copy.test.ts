@@ -28,7 +28,7 @@ beforeEach(() => {
 async function copy(clockDifferenceMs = 0): Promise<CopyOutcome> {
   const ends = await cluster.ends()
   const onEvent = (event: TribEvent): unknown => cluster.events.push(event)
-  return new SlotCopy({ ...ends, clockDifferenceMs, onEvent, confirmTarget: async () => undefined, onUnanswered: (slot) => unanswered.push(slot) }, SLOT).run(source.keysIn(SLOT).length, new SlotTextReader(ends.source))
+  return new SlotCopy({ ...ends, clockDifferenceMs, onEvent, guard: { confirm: async () => undefined, received: () => undefined }, onUnanswered: (slot) => unanswered.push(slot) }, SLOT).run(source.keysIn(SLOT).length, new SlotTextReader(ends.source))
 }
 
 /** Lists and strings in turns. */

@@ -70,7 +70,6 @@ describe('keys of a server outside', () => {
     await undoStep(step, cluster.context())
     expect(cluster.lone.keysIn()).toEqual(valuesOf(people))
     expect([found(cluster).size, existsSync(path), cluster.lone.openConnections]).toEqual([0, false, 0])
-    expect(cluster.texts).toContain('warning: What --replace has overwritten in the cluster does not come back.')
     expect(cluster.texts).toContain('note: *** 500 keys are back at 127.0.0.1:7000')
   })
 

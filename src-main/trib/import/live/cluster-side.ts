@@ -18,6 +18,7 @@ export class ClusterSide {
   private readonly context: StepContext
   private owners: SlotOwners
   private signature = ''
+  private connections: readonly TribNode[] = []
   private readonly clocks = new Map<string, number>()
 
   private constructor(context: StepContext, owners: SlotOwners) {
@@ -42,14 +43,18 @@ export class ClusterSide {
    */
   async hasChanged(): Promise<boolean> {
     await this.lookAgain()
-    const readings = await Promise.all((await this.nodes()).map(readActivity))
+    const nodes = await this.nodes()
+    const readings = await Promise.all(nodes.map(readActivity))
+    // Without INFO, a new connection is the only sign of a restart.
+    const isReconnected = nodes.some((node, i) => readings[i] === undefined && !this.connections.includes(node))
+    this.connections = nodes
     const runs = readings.map((reading) => `${reading?.runId} ${reading?.activity.flushes}`)
     const evictedCount = readings.reduce((sum, reading) => sum + (reading?.activity.evicted ?? 0), 0)
     this.hasEvicted ||= evictedCount > this.evictedCount
     this.evictedCount = evictedCount
     const before = this.signature
     this.signature = [this.owners.signature, ...runs].join()
-    return this.signature !== before
+    return isReconnected || this.signature !== before
   }
 
   /** @throws TribRefusal, ConnectFailure */

@@ -75,6 +75,26 @@ export class LiveCopier {
     }
   }
 
+  /**
+   * Compares every copy with its seal, and copies again what the cluster has lost. What clients have changed there becomes `taken`.
+   * @throws TribRefusal, ConnectFailure
+   */
+  async repair(): Promise<void> {
+    const { record, cluster } = this.parts
+    const keys = [...record.keys()]
+    const different: Bytes[] = []
+    for (let at = 0; at < keys.length; at += MOST_KEYS) {
+      this.refuseStopped()
+      const seals = await cluster.atOwners(keys.slice(at, at + MOST_KEYS).map((key) => ({ key })), async (owner, own) => {
+        const found = await sealsAt(owner, own.map(({ key }) => key))
+        await this.overwritten?.save(owner, own.map(({ key }) => key).filter((key, i) => isUnknown(found[i], record.get(key)?.seal)))
+        return found
+      })
+      for (const [key, outcome] of seals) if (outcome?.kind !== 'done' || outcome.seal !== record.get(key)?.seal) different.push(key)
+    }
+    await this.copy(different, { isTold: true })
+  }
+
   /** Saves and deletes the copies of all keys that the source lacks, after it was told that a database was emptied. @throws TribRefusal, ConnectFailure */
   async dropGone(): Promise<void> {
     const keys = [...this.parts.record.keys()]

@@ -72,21 +72,32 @@ export class LiveImport {
     await warnOfSource(this.source.node, this.context.onEvent)
     await this.copier.settleUnsure()
     let isFirst = true
+    /** The copies were compared after the user's word, and nothing has called for a look at all keys since. */
+    let isCompared = false
     for (let attempt = 0; ;) {
       cue.refuseSilence()
       this.copier.refuseStopped()
       await this.keepingTrack(() => this.catchUp())
-      if (this.needsLook) continue
+      if (this.needsLook) {
+        isCompared = false
+        continue
+      }
       if (isFirst) {
         const isVerified = await this.keepingTrack(() => this.verifyCopies())
         if (isVerified === undefined) continue
         this.context.onEvent({ kind: isVerified ? 'ok' : 'note', text: `${this.record.keyCount} keys are copied. The cluster now follows ${this.source.name}.` })
         isFirst = false
+        isCompared = cue.isGiven
       }
       this.tellTaken()
+      if (cue.isGiven && !isCompared) {
+        isCompared = (await this.keepingTrack(() => this.copier.repair().then(() => this.verifyCopies()))) !== undefined
+        continue
+      }
       if (cue.isGiven && !this.waitsForTaken()) {
         const end = await this.keepingTrack(() => this.trySwitchOver(FIRST_HOLD_MS * 2 ** attempt))
         if (end?.kind === 'switched') return this.ended(end)
+        isCompared = !this.needsLook
         if (++attempt === MOST_ATTEMPTS)
           throw new TribRefusal('MOVE_FAILED', [
             `[ERR] ${this.source.name} could not be switched over. It serves as before.`,

@@ -1,11 +1,12 @@
 import type { Bytes } from '../../../engine/bytes.ts'
-import { overwrittenByImport } from '../../backup/overwritten-values.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { sealsAt, takeBackCopies, type CopyOutcome } from '../../safe-deletion.ts'
+import { restoreOverwritten } from '../restore-overwritten.ts'
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { SourceAccess } from './find-source.ts'
+import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
 import { LiveSource } from './live-source.ts'
 import { counted } from '../../transcript/counted.ts'
@@ -36,6 +37,7 @@ export class TakeBack {
     const source = await LiveSource.open(step.source, this.access, context)
     try {
       const cluster = await ClusterSide.of(context)
+      await new LiveCopier({ source, cluster, record, context, replace: false }).settleUnsure()
       const stayed: Bytes[] = []
       const keys = [...record.keys()]
       for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
@@ -47,6 +49,7 @@ export class TakeBack {
         stayed,
         sizes.reduce((sum, size) => sum + size, 0),
       )
+      await restoreOverwritten(context)
     } finally {
       source.close()
     }
@@ -73,8 +76,6 @@ export class TakeBack {
   private tell(source: string, backCount: number, stayed: readonly Bytes[], leftCount: number): void {
     const { onEvent } = this.context
     onEvent({ kind: 'ok', text: `${source} takes writes again. ${backCount} copies were deleted in the cluster.` })
-    if (this.step.replace) onEvent({ kind: 'warning', text: 'What --replace has overwritten in the cluster does not come back.' })
-    overwrittenByImport(this.context)?.tell(this.context.nodes.nameOf(this.context.nodes.primaryIds[0]!))
     if (leftCount === 0) return
     const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`
     onEvent({

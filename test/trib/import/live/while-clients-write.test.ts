@@ -213,9 +213,10 @@ describe('the copy of a key', () => {
     source.keysIn().set(B, 'b')
     first.next(/ 0 b$/, new Error('NOSCRIPT No matching script.'))
     first.next(/^SCRIPT LOAD \n/, 'sha')
-    first.next(/ look /, NO)
+    let sentCount = 0
+    first.next(/ place /, () => void sentCount++, Infinity)
     await run()
-    expect([inCluster(), told('warning')]).toEqual([{ [A]: 'a', [B]: 'b', [C]: 'c' }, []])
+    expect([inCluster(), told('warning'), sentCount]).toEqual([{ [A]: 'a', [B]: 'b', [C]: 'c' }, [], 2])
   })
 })
 
@@ -432,7 +433,7 @@ describe('taking a live import back', () => {
     ['a key has expired on both sides', () => [source, first].map((node) => node.keysIn().delete(A)), 2, []],
     ['a client has written a new key', () => first.keysIn().set(B, 'b'), 2, [KEEPS]],
     ['a copy is the last one', () => source.keysIn().delete(A), 1, [`${KEEPS} Copied before, and changed since: ${A}`]],
-    ['keys were replaced', () => (step = { ...step, replace: true }), 2, ['What --replace has overwritten in the cluster does not come back.']],
+    ['--replace had nothing to overwrite', () => (step = { ...step, replace: true }), 2, []],
   ])('says what is gone and what stays when %s', async (_, act, deletedCount, warnings) => {
     await run()
     act()

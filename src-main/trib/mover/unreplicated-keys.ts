@@ -1,0 +1,53 @@
+import { existsSync, rmSync } from 'node:fs'
+import type { Bytes } from '../../engine/bytes.ts'
+import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { shellLine } from '../shell-line.ts'
+import type { TribNode } from '../trib-node.ts'
+import { unlessGone } from '../verify/holders.ts'
+
+const BATCH = 500
+
+/** Keys that have left their source, and that no replica of their target is known to have yet. A failover would lose them. */
+export class UnreplicatedKeys {
+  private readonly target: TribNode
+  private readonly context: Pick<OperationContext, 'asideFolder' | 'onEvent'>
+  /** Most lists are never needed, so they are made on demand. */
+  private readonly batches: (() => Iterable<Bytes>)[] = []
+  private folder: string | undefined
+
+  constructor(target: TribNode, context: Pick<OperationContext, 'asideFolder' | 'onEvent'>) {
+    this.target = target
+    this.context = context
+  }
+
+  get batchCount(): number {
+    return this.batches.length
+  }
+
+  add(keys: () => Iterable<Bytes>): void {
+    this.batches.push(keys)
+  }
+
+  /** Reads them from the target while that still answers. */
+  async save(): Promise<void> {
+    const { asideFolder, onEvent } = this.context
+    if (asideFolder === undefined || this.folder !== undefined || this.batches.length === 0) return
+    const folder = unusedFolder(`${asideFolder}-unreplicated-${this.target.name.replace(/\W/g, '_')}-db${this.target.database}`)
+    this.folder = folder
+    const keys = [...new Set(this.batches.flatMap((batch) => [...batch()]))]
+    let savedCount = 0
+    await unlessGone(async () => {
+      for (let at = 0; at < keys.length; at += BATCH) savedCount += (await keepAside(this.target, keys.slice(at, at + BATCH), folder)).length
+    })
+    const command = shellLine(['restore', this.target.name, folder])
+    if (existsSync(folder)) onEvent({ kind: 'warning', text: `No replica of ${this.target.name} has its last keys yet, so ${savedCount} of them are saved until one has. If a failover loses them: ${command}` })
+  }
+
+  /** @param isReplicated false if there is no replica left to wait for. What was saved then stays on disk */
+  forget(batchCount: number, isReplicated: boolean): void {
+    this.batches.splice(0, batchCount)
+    if (this.folder !== undefined && isReplicated) rmSync(this.folder, { recursive: true, force: true })
+    this.folder = undefined
+  }
+}

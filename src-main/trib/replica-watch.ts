@@ -1,0 +1,87 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import type { ReplicationFacts } from '../explorer/replication/replication-data.ts'
+import { replicationFactsIn } from '../explorer/replication/replication-info.ts'
+import { infoOf } from './import/live/info-of.ts'
+import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'
+import type { NodePool } from './operation/node-pool.ts'
+import type { NodeView, TribNode } from './trib-node.ts'
+import { unlessGone } from './verify/holders.ts'
+
+/** A replica that takes longer to answer is judged by what its primary says of it. */
+const ANSWER_MS = 1000
+
+export interface ReplicaState extends NodeView {
+  readonly name: string
+  /** Undefined if this user may not ask. */
+  readonly facts: ReplicationFacts | undefined
+}
+
+/** What a primary and its replicas said at one time. */
+export interface ShardLook {
+  /** Those that answered. */
+  readonly replicas: readonly ReplicaState[]
+  /** The primary's replication offset. */
+  readonly offset: number
+  /** The greatest offset that one of its replicas has reached; Infinity if none of them could take over with older data. */
+  readonly replicatedOffset: number
+}
+
+/** Follows how far the replicas of one primary have got. */
+export class ReplicaWatch {
+  readonly replicaIds: readonly string[]
+  private readonly primary: TribNode
+  private readonly nodes: NodePool
+  /** Replicas whose answer is still awaited. */
+  private readonly silentIds = new Set<string>()
+  /** Replicas that count even while their link is down. */
+  private readonly linkedIds = new Set<string>()
+
+  private constructor(primary: TribNode, replicaIds: readonly string[], nodes: NodePool) {
+    this.primary = primary
+    this.replicaIds = replicaIds
+    this.nodes = nodes
+  }
+
+  /** @param view the primary's */
+  static of(primary: TribNode, { myself, lines }: NodeView, nodes: NodePool): ReplicaWatch {
+    const shard = new Set(lines.filter(({ primaryId }) => primaryId === myself.nodeId).map(({ nodeId }) => nodeId))
+    return new ReplicaWatch(primary, nodes.members.map(({ nodeId }) => nodeId).filter((nodeId) => shard.has(nodeId)), nodes)
+  }
+
+  /**
+   * @param countsOldLinks whether a replica counts that had lost its link before the first look
+   * @throws TribRefusal, ConnectFailure
+   */
+  async look(countsOldLinks = false): Promise<ShardLook> {
+    const [{ lines }, info] = await Promise.all([this.primary.view(), infoOf(this.primary, 'replication')])
+    const states = await Promise.all(this.replicaIds.map((replicaId) => this.stateOf(replicaId)))
+    const replicas = states.filter((state) => state !== undefined)
+    const own = replicationFactsIn(info)
+    if (own === undefined) return { replicas, offset: 0, replicatedOffset: Infinity }
+    const listed = listedReplicas(info)
+    // Only a majority marks a node as failed, so a primary that has heard of it is not the one that is cut off.
+    const isSilent = this.replicaIds.some((replicaId, i) => states[i] === undefined && !lines.some(({ nodeId, flags }) => nodeId === replicaId && flags.has('fail')))
+    const offsets = [...replicas.flatMap((replica) => this.offsetsOf(replica, own, listed, countsOldLinks)), ...(isSilent ? listed.filter(({ isOnline }) => isOnline).map(({ offset }) => offset) : [])]
+    return { replicas, offset: own.offset, replicatedOffset: offsets.length === 0 ? Infinity : offsets.reduce((most, offset) => Math.max(most, offset)) }
+  }
+
+  /** None for a replica that is getting everything anew, or that never had anything. */
+  private offsetsOf({ myself: { nodeId }, facts }: ReplicaState, primary: ReplicationFacts, listed: readonly ListedReplica[], countsOldLinks: boolean): number[] {
+    if (facts?.link === undefined) return []
+    if (facts.link.state === 'connected' || (countsOldLinks && facts.link.downSeconds !== undefined)) this.linkedIds.add(nodeId)
+    const isSyncing = facts.link.state === 'sync' || (facts.link.state !== 'connected' && listed.some(({ isOnline }) => !isOnline))
+    if (isSyncing || !this.linkedIds.has(nodeId)) return []
+    return [facts.historyId === primary.historyId ? facts.offset : -1]
+  }
+
+  private async stateOf(replicaId: string): Promise<ReplicaState | undefined> {
+    if (this.silentIds.has(replicaId)) return undefined
+    this.silentIds.add(replicaId)
+    const asked = unlessGone(async () => {
+      const node = await this.nodes.get(replicaId)
+      const [view, info] = await Promise.all([node.view(), infoOf(node, 'replication')])
+      return { ...view, name: node.name, facts: replicationFactsIn(info) }
+    })
+    return Promise.race([asked.finally(() => this.silentIds.delete(replicaId)), delay(ANSWER_MS, undefined, { ref: false })])
+  }
+}
