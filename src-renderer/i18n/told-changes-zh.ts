@@ -64,7 +64,7 @@ const WARNINGS: readonly Rule[] = [
   [/^(\S+) was restarted meanwhile\.$/, (node) => `${node} 在此期间重启过。`],
   [/^(\S+) was flushed meanwhile\.$/, (node) => `${node} 在此期间被清空过。`],
   [/^(\S+) has taken over from its master meanwhile\.$/, (node) => `${node} 在此期间接管了它的主节点。`],
-  [/^Node (\S+) was replaced by its replica (\S+) while it received keys\.$/, (node, replica) => `${node} 在接收键时被它的副本 ${replica} 取代。`],
+  [/^Node (\S+) was replaced by its replica (\S+) while it received keys\.(?:.* agree again: (.+))?$/s, (node, replica, command) => `${node} 在接收键时被它的副本 ${replica} 取代。${command === undefined ? '' : `它最后收到的键已保存。节点恢复一致后请执行：${command}`}`],
   [/^Replica (\S+) is older than (\S+), and will not be able to sync.*$/, (replica, primary) => `副本 ${replica} 的版本比 ${primary} 旧，升级之前无法与它同步。`],
   [/^Slots (\S+) did not go back to (\S+): (\S+) serves them\.$/, (slots, source, owner) => `槽 ${slots} 没有回到 ${source}：它们由 ${owner} 负责。`],
   [/^The cluster has about (\d+) keys? of (\S+) already\..*$/, (count, source) => `集群中已有约 ${count} 个与 ${source} 同名的键。它们的值会先保存，再被覆盖。`],

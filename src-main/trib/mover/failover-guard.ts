@@ -103,7 +103,7 @@ export class FailoverGuard {
       const isSuspected = replicas.some(({ lines }) => lines.some(({ nodeId, flags }) => nodeId === this.targetId && (flags.has('fail') || flags.has('fail?'))))
       const isBehind = replicatedOffset < awaitedOffset
       if (successor !== undefined || isSuspected || (isBehind && performance.now() - startedAtMs > SAVE_AFTER_MS)) await unreplicated.save()
-      if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`])
+      if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`, ...unreplicated.advice])
       if (isSuspected) return `${target.name} was away, and a replica may be about to replace it.`
       return isBehind ? `No replica of ${target.name} keeps up with it. If one took over, keys would be lost.` : undefined
     }, JOIN_TIMEOUT_MS, POLL_MS)

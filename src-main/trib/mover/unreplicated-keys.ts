@@ -25,6 +25,11 @@ export class UnreplicatedKeys {
     return this.batches.length
   }
 
+  /** For the last lines of a failure; none if nothing is saved. */
+  get advice(): string[] {
+    return this.folder === undefined || !existsSync(this.folder) ? [] : [`      Its last keys are saved. Once the nodes agree again: ${shellLine(['restore', 'HOST:PORT', this.folder])}`]
+  }
+
   add(keys: () => Iterable<Bytes>): void {
     this.batches.push(keys)
   }

@@ -48,7 +48,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'keys that no replica has yet'))('a t
   it('has its last keys saved, so that a failover loses none', async () => {
     const { cluster, running, folder, replica, server } = await cutInTheMiddle('import')
     await replica.call('cluster', 'failover', 'takeover')
-    expect([await running.end(), running.output]).toEqual([1, expect.stringContaining('was replaced by its replica')])
+    expect([await running.end(), running.output]).toEqual([1, expect.stringMatching(/was replaced by its replica.*Its last keys are saved/s)])
     await until('all know the new primary', async () => (await cluster.trib('check', cluster.address(0))).code === 0)
     expectSuccess(await cluster.trib('restore', cluster.address(0), folder))
     expectSuccess(await cluster.trib('resume', running.operation!))
