@@ -35,6 +35,8 @@ export class ReplicaWatch {
   private readonly silentIds = new Set<string>()
   /** Replicas that count even while their link is down. */
   private readonly linkedIds = new Set<string>()
+  /** For how long each replica's link had been down at the last look; Infinity if it never had one. */
+  private readonly downSecondsById = new Map<string, number>()
 
   private constructor(primary: TribNode, replicaIds: readonly string[], nodes: NodePool) {
     this.primary = primary
@@ -42,10 +44,20 @@ export class ReplicaWatch {
     this.nodes = nodes
   }
 
-  /** @param view the primary's */
-  static of(primary: TribNode, { myself, lines }: NodeView, nodes: NodePool): ReplicaWatch {
-    const shard = new Set(lines.filter(({ primaryId }) => primaryId === myself.nodeId).map(({ nodeId }) => nodeId))
-    return new ReplicaWatch(primary, nodes.members.map(({ nodeId }) => nodeId).filter((nodeId) => shard.has(nodeId)), nodes)
+  /**
+   * A primary hears of a new replica only by gossip, seconds later, so nodes that may have become one are asked themselves.
+   * @param view the primary's
+   */
+  static async of(primary: TribNode, { myself, lines }: NodeView, nodes: NodePool): Promise<ReplicaWatch> {
+    const lineOf = new Map(lines.map((line) => [line.nodeId, line]))
+    const areReplicas = await Promise.all(nodes.members.map(async ({ nodeId, primaryId }) => {
+      const line = lineOf.get(nodeId)
+      if (line?.primaryId === myself.nodeId) return true
+      const isUnused = line === undefined || (line.role === 'primary' && line.slotRanges.length === 0)
+      if (nodeId === myself.nodeId || !(isUnused || primaryId === myself.nodeId)) return false
+      return (await inTime(unlessGone(async () => (await nodes.get(nodeId)).view())))?.myself.primaryId === myself.nodeId
+    }))
+    return new ReplicaWatch(primary, nodes.members.filter((_, i) => areReplicas[i]).map(({ nodeId }) => nodeId), nodes)
   }
 
   /**
@@ -68,7 +80,11 @@ export class ReplicaWatch {
   /** None for a replica that is getting everything anew, or that never had anything. */
   private offsetsOf({ myself: { nodeId }, facts }: ReplicaState, primary: ReplicationFacts, listed: readonly ListedReplica[], countsOldLinks: boolean): number[] {
     if (facts?.link === undefined) return []
-    if (facts.link.state === 'connected' || (countsOldLinks && facts.link.downSeconds !== undefined)) this.linkedIds.add(nodeId)
+    const downSeconds = facts.link.downSeconds ?? Infinity
+    // A link can come up and go down again between two looks.
+    const wasLinked = downSeconds < (countsOldLinks ? Infinity : (this.downSecondsById.get(nodeId) ?? 0))
+    this.downSecondsById.set(nodeId, downSeconds)
+    if (facts.link.state === 'connected' || wasLinked) this.linkedIds.add(nodeId)
     const isSyncing = facts.link.state === 'sync' || (facts.link.state !== 'connected' && listed.some(({ isOnline }) => !isOnline))
     if (isSyncing || !this.linkedIds.has(nodeId)) return []
     return [facts.historyId === primary.historyId ? facts.offset : -1]
@@ -82,6 +98,10 @@ export class ReplicaWatch {
       const [view, info] = await Promise.all([node.view(), infoOf(node, 'replication')])
       return { ...view, name: node.name, facts: replicationFactsIn(info) }
     })
-    return Promise.race([asked.finally(() => this.silentIds.delete(replicaId)), delay(ANSWER_MS, undefined, { ref: false })])
+    return inTime(asked.finally(() => this.silentIds.delete(replicaId)))
   }
+}
+
+function inTime<T>(answer: Promise<T>): Promise<T | undefined> {
+  return Promise.race([answer, delay(ANSWER_MS, undefined, { ref: false })])
 }

@@ -104,6 +104,8 @@ describe.skipIf(isMissing('redis-server', 'trib subcommands on real servers'))('
   }, 60_000)
 
   it('promotes the replica of a dead primary before any slot is given away', async () => {
+    const isLinked = async (node: (typeof cluster.nodes)[number]) => (await node.text('info', 'replication')).includes('master_link_status:up')
+    await until('three replicas are in sync', async () => (await Promise.all(cluster.nodes.map(isLinked))).filter(Boolean).length === 3, 20_000)
     const nodes = await cluster.nodes[0]!.text('cluster', 'nodes')
     const line = nodes.split('\n').find((text) => text.includes(' master ') && !text.includes('myself'))!
     const dead = cluster.ids.indexOf(line.split(' ')[0]!)

@@ -65,7 +65,7 @@ export class FailoverGuard {
 
   private static async read(target: TribNode, context: Context): Promise<FailoverGuard> {
     const view = await target.view()
-    const replicas = ReplicaWatch.of(target, view, context.nodes)
+    const replicas = await ReplicaWatch.of(target, view, context.nodes)
     const nodeTimeoutMs = replicas.replicaIds.length === 0 ? undefined : await nodeTimeoutMsOf(target)
     return new FailoverGuard(target, view.myself.nodeId, replicas, nodeTimeoutMs ?? DEFAULT_NODE_TIMEOUT_MS, context)
   }

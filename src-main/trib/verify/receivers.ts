@@ -32,7 +32,7 @@ async function warningsOf(nodeId: string, { nodes, signal }: ComparisonContext):
 
 /** Waits for as long as a replica gets on. */
 async function isReplicated(primary: TribNode, nodes: NodePool, signal: AbortSignal | undefined): Promise<boolean> {
-  const watch = ReplicaWatch.of(primary, await primary.view(), nodes)
+  const watch = await ReplicaWatch.of(primary, await primary.view(), nodes)
   if (watch.replicaIds.length === 0) return true
   const first = await watch.look(true)
   let [look, movedAtMs] = [first, performance.now()]

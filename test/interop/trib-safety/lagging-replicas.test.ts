@@ -12,7 +12,10 @@ async function withReplica(extra: readonly string[] = []) {
   const lab = await withServer(1, extra)
   const { cluster } = lab
   expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[1]!, '--yes'))
-  return { ...lab, target: cluster.nodes[1]!, replica: cluster.nodes[3]! }
+  const [target, replica] = [cluster.nodes[1]!, cluster.nodes[3]!]
+  await until('the replica is online', async () => (await target.text('info', 'replication')).includes('state=online'))
+  await until('the link is up', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+  return { ...lab, target, replica }
 }
 
 async function cutLink(primary: TestNode, replica: TestNode): Promise<void> {
