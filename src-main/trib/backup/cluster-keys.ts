@@ -3,21 +3,24 @@ import { keySlot } from '../../engine/key-slot.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { scanKeys } from '../key-scan.ts'
-import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
+import { countSelected, keysInSlots } from '../mover/slot-commands.ts'
+import type { TribNode } from '../trib-node.ts'
 import { readKeys } from './key-reader.ts'
 import type { StoredKey } from './stored-key.ts'
 
-/** A key that a node listed, but redirects clients for. */
-interface KeyElsewhere {
-  readonly key: Bytes
-  readonly holder: LoadedNode
-}
+const BATCH = 500
+const NO_SLOTS: ReadonlySet<number> = new Set()
 
 /** The keys that the primaries have in one database, including those in slots that are open or moving while they are read. */
 export class ClusterKeys {
   readonly database: number
+  /** Keys that were read from an importing node although the slot's owner sends no client there. */
+  unreachableCount = 0
   private readonly primaries: readonly LoadedNode[]
-  private readonly elsewhere: KeyElsewhere[] = []
+  /** Keys that a node has listed, but redirects clients for, with that node. */
+  private readonly elsewhere = new Map<Bytes, LoadedNode>()
+  /** Those of them of which the slot's owner says that there is no such key. */
+  private readonly denied = new Set<Bytes>()
 
   constructor(primaries: readonly LoadedNode[], database: number) {
     this.primaries = primaries
@@ -25,44 +28,62 @@ export class ClusterKeys {
   }
 
   /**
-   * The keys that one of the primaries serves.
+   * The keys that one of the primaries serves. What it has of slots that it imports may be copies, and is left for `readElsewhere`.
    * @throws TribRefusal, ConnectFailure
    */
   async *servedBy(primary: LoadedNode): AsyncGenerator<readonly StoredKey[]> {
     const node = await primary.node.inDatabase(this.database)
-    const importedSlots = new Set(primary.myself.importing.map(({ slot }) => slot))
     for await (const keys of scanKeys(node)) {
-      const { stored, elsewhere } = await readKeys(node, keys, importedSlots)
-      this.elsewhere.push(...elsewhere.map((key) => ({ key, holder: primary })))
+      const { stored, elsewhere } = await readKeys(node, keys, NO_SLOTS)
+      for (const key of elsewhere) this.elsewhere.set(key, primary)
       yield stored
     }
-  }
-
-  get hasElsewhere(): boolean {
-    return this.elsewhere.length > 0
   }
 
   /**
-   * The keys that were moving when their node was read, from wherever they are now. Call this after all nodes have been read.
+   * Call this after all nodes have been read, because keys may have moved to one that was read before their owner.
+   * @param saved the keys that are in the backup already
+   * @returns whether there is anything left to read
+   */
+  async findElsewhere(saved: () => AsyncIterable<readonly StoredKey[]>): Promise<boolean> {
+    for (const primary of this.primaries) {
+      for (const { slot } of (await primary.node.view()).myself.importing) for (const key of await this.keysAt(primary, slot)) this.elsewhere.set(key, primary)
+    }
+    if (this.elsewhere.size > 0) for await (const keys of saved()) for (const { key } of keys) this.elsewhere.delete(key)
+    return this.elsewhere.size > 0
+  }
+
+  /**
+   * Those keys, from wherever they are now. The value at the slot's owner counts, as it does for clients.
    * @param lost is called with the name and node of each key that no client can reach
    */
   async *readElsewhere(lost: (sentence: string) => void): AsyncGenerator<readonly StoredKey[]> {
-    const missing = new Map(this.elsewhere.map((one) => [one.key, one.holder]))
-    for (const { node } of this.primaries) {
-      const keys = [...missing.keys()]
-      const { stored } = await readKeys(await node.inDatabase(this.database), keys, new Set(keys.map(keySlot)))
-      for (const { key } of stored) missing.delete(key)
-      yield stored
+    for (const isAsking of [false, true]) for (const { node } of this.primaries) yield* this.readAt(await node.inDatabase(this.database), isAsking)
+    // A key that was deleted or has expired is not lost. A key that its holder still has, but that no node serves, is.
+    for (const [holder, own] of Map.groupBy(this.elsewhere.keys(), (key) => this.elsewhere.get(key)!)) {
+      for (const [slot, keys] of Map.groupBy(own, keySlot)) {
+        const there = new Set(await this.keysAt(holder, slot))
+        for (const key of keys) if (there.has(key)) lost(`${keyText(key)} at ${holder.node.name}`)
+      }
     }
-    for (const [key, holder] of missing) if (await this.isStillThere(key, holder)) lost(`${keyText(key)} at ${holder.node.name}`)
   }
 
-  /** A key that was deleted or has expired is not lost. A key that its holder still has, but that no node serves, is. */
-  private async isStillThere(key: Bytes, { node }: LoadedNode): Promise<boolean> {
+  private async *readAt(node: TribNode, isAsking: boolean): AsyncGenerator<readonly StoredKey[]> {
+    const keys = [...this.elsewhere.keys()]
+    for (let at = 0; at < keys.length; at += BATCH) {
+      const some = keys.slice(at, at + BATCH)
+      const { stored, elsewhere } = await readKeys(node, some, isAsking ? new Set(some.map(keySlot)) : NO_SLOTS)
+      for (const { key } of stored) this.elsewhere.delete(key)
+      const redirected = new Set(elsewhere)
+      if (isAsking) this.unreachableCount += stored.filter(({ key }) => this.denied.has(key)).length
+      else for (const key of some) if (!redirected.has(key)) this.denied.add(key)
+      yield stored
+    }
+  }
+
+  private async keysAt({ node }: LoadedNode, slot: number): Promise<Bytes[]> {
     const holder = await node.inDatabase(this.database)
-    const slot = keySlot(key)
-    const [count = 0] = await countKeys(holder, [slot])
-    const [keys = []] = await keysInSlots(holder, [slot], [count])
-    return keys.includes(key)
+    const [count = 0] = await countSelected(holder, [slot])
+    return count === 0 ? [] : (await keysInSlots(holder, [slot], [count]))[0]!
   }
 }

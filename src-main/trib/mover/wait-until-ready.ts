@@ -3,12 +3,16 @@ import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
+import { replicasToWrite } from '../preflight/takes-writes.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
 
 /** A node that has just joined says that the cluster is down for up to 2 s plus one node timeout, of which at most 5 s count (clusterUpdateState). */
 const NEWCOMER_MS = 8000
 /** Gossip spreads an epoch within half a node timeout (clusterCron). */
 const EPOCH_MS = 30_000
+/** For the first sync of a new shard's replicas. */
+const SYNC_MS = 30_000
+const SYNC_POLL_MS = 100
 
 /**
  * Call this before each move, because the step before may have changed both nodes.
@@ -17,10 +21,16 @@ const EPOCH_MS = 30_000
 export async function waitUntilReady({ sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>, context: StepContext): Promise<void> {
   const [source, target] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   await waitUntilServing(target)
+  await waitFor(context, () => lackOfReplicas(target), SYNC_MS, SYNC_POLL_MS)
   const ownWord = async ({ nodeId }: ClusterNodeLine): Promise<ClusterNodeLine | undefined> => {
     return context.nodes.get(nodeId).then(async (node) => (await node.view()).myself, () => undefined)
   }
   await waitFor(context, async () => rivalEpoch(await source.view(), await target.view(), ownWord), EPOCH_MS)
+}
+
+async function lackOfReplicas(target: TribNode): Promise<string | undefined> {
+  const { neededCount = 0, goodCount = Infinity } = (await replicasToWrite(target)) ?? {}
+  return goodCount < neededCount ? `${target.name} refuses writes until ${neededCount} of its replicas follow it (min-replicas-to-write).` : undefined
 }
 
 /**

@@ -1,3 +1,4 @@
+import { dropLeftCopies } from '../mover/copies.ts'
 import type { Step } from '../plan/step.ts'
 import { normalRanges, rangesOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -7,6 +8,7 @@ import { foreseeMoves } from './foresee-moves.ts'
 import type { JournalRecord, JournalState } from './journal-record.ts'
 import { runInLanes, type NumberedMove } from './move-lanes.ts'
 import type { OperationContext, StepContext } from './operation-context.ts'
+import { presentPrimary } from './present-primary.ts'
 
 /** Takes the records of an operation. A record is stored before what it announces is done. */
 export interface RecordSink {
@@ -62,6 +64,14 @@ export class Executor {
       this.tell('step-undone', index)
     }
     await this.end('rolled-back')
+  }
+
+  /** @throws TribRefusal */
+  async dropCopies(indexes: readonly number[]): Promise<void> {
+    for (const index of indexes) {
+      const step = this.steps[index]!
+      if (step.do === 'move-slots') await this.failing(index, async () => dropLeftCopies(await presentPrimary(step.sourceId, this.context), this.stepContext(index)))
+    }
   }
 
   /** The journal ends only when the keys have been verified. Until then the operation can be resumed, which verifies them again. */

@@ -127,6 +127,19 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   })
 }
 
+/**
+ * Deletes the copies that these steps of an interrupted operation have left, and does nothing else of it.
+ * @throws TribRefusal
+ */
+export async function dropCopiesOf(operationId: string, steps: readonly number[], request: RunRequest): Promise<void> {
+  const folder = folderOfJournal(request, operationId)
+  const { header } = unfinished(operationId, folder)
+  await withCluster(header.plan, operationId, header.settings, request, async (context) => {
+    const { journal, state } = Journal.reopen(folder, operationId)
+    await closing(journal, () => new Executor(header.plan.steps, journal, context, state).dropCopies(steps))
+  })
+}
+
 /** A refusal of moves stops the next of them and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */
 async function preflightResume(past: JournalState, context: OperationContext): Promise<Pick<OperationContext, 'keyByKey' | 'moveRefusal'>> {
   await preflightIncoming(past.header.plan.steps.filter((_, index) => !past.done.has(index)), () => KeyOwners.of(context), context)

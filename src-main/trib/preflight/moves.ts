@@ -14,6 +14,7 @@ import type { TribNode } from '../trib-node.ts'
 import { refuseForbiddenKeys } from './key-rights.ts'
 import { areAlike, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
+import { refuseWithoutDisk, replicasToWrite } from './takes-writes.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
 export interface ComingMove {
@@ -46,7 +47,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
@@ -69,6 +70,13 @@ async function checkVersion({ source, target }: ComingMove, { migration }: MoveS
     return migration === 'atomic' ? { warning: fact } : { obstacle: fact, warning: `${fact} Keys move one by one, by MIGRATE.` }
   }
   return {}
+}
+
+/** An atomic migration completes although its target refuses what it sends, and the target may lose a replica at any moment. */
+async function checkWrites({ source, target }: ComingMove): Promise<Finding> {
+  await refuseWithoutDisk(target)
+  if ((await commonDialect(source, target)) === undefined || (await replicasToWrite(target)) === undefined) return {}
+  return { obstacle: `${target.name} may refuse writes while too few replicas follow it (min-replicas-to-write).` }
 }
 
 /** A client may write its first key to another database at any moment. */

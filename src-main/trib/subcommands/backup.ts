@@ -1,8 +1,9 @@
 import { countSlots } from '../../explorer/cluster-nodes-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotSignature } from '../agreement.ts'
-import { BackupFolder, keyFileName, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
+import { BackupFolder, keyFileName, keyFilesIn, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'
+import { readKeyFile } from '../backup/key-files.ts'
 import { firstOfEach, libraryLines, readLibraryFile, type NamedCode } from '../backup/library-file.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import { loadCluster, type ClusterView, type LoadedNode } from '../cluster-view.ts'
@@ -27,7 +28,7 @@ export interface BackupRequest extends TribAccess {
   readonly isDryRun?: boolean | undefined
 }
 
-/** Names the file for keys that moved from node to node while they were read. */
+/** Names the file for keys that had left the owner of their slot when that was read. */
 const MOVED = 'moved-meanwhile'
 /** How many of the keys that nobody can reach are named. */
 const MOST_NAMED = 10
@@ -135,12 +136,17 @@ async function databasesOf(node: TribNode): Promise<ReadonlySet<number>> {
   }
 }
 
+async function* savedKeys({ path, unfinishedKeyFiles }: BackupFolder, database: number): AsyncGenerator<readonly StoredKey[]> {
+  for (const file of keyFilesIn(path)) if (file.database === database && unfinishedKeyFiles.includes(file.name)) yield* readKeyFile(path, file.name)
+}
+
 async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribListener): Promise<number> {
-  if (!keys.hasElsewhere) return 0
+  if (!(await keys.findElsewhere(() => savedKeys(folder, keys.database)))) return 0
   const lost: string[] = []
   const name = keyFileName(MOVED, keys.database)
   const count = await folder.write(name, keys.readElsewhere((sentence) => lost.push(sentence)))
   onEvent({ kind: 'note', text: `${counted(count, 'key')} that moved meanwhile written to '${name}'` })
+  if (keys.unreachableCount > 0) onEvent({ kind: 'warning', text: `No client can reach ${keys.unreachableCount} of them. They may be copies of keys that were deleted: resume or fix, and back up again.` })
   if (lost.length === 0) return count
   const more = lost.length > MOST_NAMED ? [`    and ${lost.length - MOST_NAMED} more`] : []
   throw new TribRefusal('NEEDS_FIX', [`[ERR] ${lost.length} key(s) are at nodes that do not serve their slot, where nobody can read them:`, ...lost.slice(0, MOST_NAMED).map((one) => `    ${one}`), ...more, '    Bring them to their owners first: slotscope trib fix'])

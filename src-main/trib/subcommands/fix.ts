@@ -19,6 +19,7 @@ import { verifyingRepair } from '../verify/repair.ts'
 import { reportCheck, type CheckResult } from './check.ts'
 import { askAboutDifferentKeys, type Ask } from './fix-different-keys.ts'
 import { readRepairFacts, withDoubts } from './fix-facts.ts'
+import { dropJournalledCopies } from './fix-left-copies.ts'
 import { promoteReplicas } from './fix-promotion.ts'
 import { clusterInfo } from './info.ts'
 import { announceRepair } from './repair-words.ts'
@@ -54,7 +55,8 @@ const TOLD: readonly TribRefusalCode[] = [...CANNOT_MOVE_ON, 'BUSY_KEYS', 'MOVE_
  * Repairs what `check` finds, one kind after the other, each with a fresh view of the cluster.
  * @throws TribRefusal
  */
-export function fix(request: FixRequest): Promise<FixResult> {
+export async function fix(request: FixRequest): Promise<FixResult> {
+  await dropJournalledCopies(request)
   return verifyingRepair(request, repairAll)
 }
 

@@ -87,6 +87,11 @@ export function volatileKeysGone(nodes: readonly NodeActivity[]): number {
   return isUnknown ? Infinity : Math.max(0, nodes.reduce((sum, { volatileBefore, last }) => sum + volatileBefore - (last.isPrimary ? last.volatileKeys : 0), 0))
 }
 
+/** Whether a node has failed to run commands of an atomic migration. They may be clients' last writes, which no count shows. */
+export function hasRefusedImport(node: NodeActivity): boolean {
+  return node.startedAsPrimary && node.last.isPrimary && hasImported(node) && node.since.streamErrors > 0
+}
+
 /** Such a node counts the commands that bring it the keys as if a client had sent them. */
 function hasImported({ isTarget, since }: NodeActivity): boolean {
   return isTarget && since.slotSyncs > 0

@@ -9,7 +9,7 @@ import { readActivity } from './activity.ts'
 import { firstReading, withReading, type NodeActivity } from './activity-log.ts'
 import { failureLines } from './report.ts'
 import type { Snapshot } from './snapshot.ts'
-import { judge, keyCountOf, type Evidence } from './verdict.ts'
+import { isDisturbed, judge, keyCountOf, type Evidence } from './verdict.ts'
 
 export interface CheckedBackup {
   readonly keyCount: number
@@ -46,7 +46,7 @@ export class BackupCheck {
   /** @throws TribRefusal KEYS_MISSING, or if a file cannot be read; ConnectFailure */
   async finish(folder: string, files: readonly string[]): Promise<CheckedBackup> {
     const saved = await countLines(folder, files)
-    const after = await Promise.all(this.before.map((counted) => countAgain(counted, saved)))
+    const after = await Promise.all(this.before.map((counted) => countAgain(counted, saved, this.before.map(({ primary }) => primary))))
     const activity = after.flatMap((one) => one.activity ?? [])
     const evidence: Evidence = { before: snapshotOf(after.flatMap(({ bySlot }) => [...bySlot])), after: snapshotOf([...saved]), found: [], activity: activity.length === after.length ? activity : [], nowMs: Date.now() }
     const verdict = judge(evidence)
@@ -63,13 +63,18 @@ async function countLines(folder: string, files: readonly string[]): Promise<Map
   return bySlot
 }
 
-/** Keys that went meanwhile need not be in the files, so a slot that seems to lack some is counted again. */
-async function countAgain({ primary, activity, bySlot }: Counted, saved: ReadonlyMap<number, number>): Promise<Counted> {
+/**
+ * Keys that went meanwhile need not be in the files, so a slot that seems to lack some is counted again, wherever its keys have moved.
+ * What a flush has removed is lost, and an earlier backup may be all that is left of it.
+ */
+async function countAgain({ primary, activity, bySlot }: Counted, saved: ReadonlyMap<number, number>, primaries: readonly LoadedNode[]): Promise<Counted> {
   const short = [...bySlot].filter(([slot, count]) => count > (saved.get(slot) ?? 0))
-  const now = await countInPortions(primary.node, short.map(([slot]) => slot))
+  const counts = await Promise.all(primaries.map(({ node }) => countInPortions(node, short.map(([slot]) => slot))))
   const reading = await readActivity(primary.node)
-  const least = short.map(([slot, count], i) => [slot, Math.min(count, now[i]!)] as const)
-  return { primary, activity: activity && reading && withReading(activity, reading, false), bySlot: new Map([...bySlot, ...least]) }
+  const since = activity && reading && withReading(activity, reading, false)
+  if (since !== undefined && isDisturbed({ activity: [since] })) return { primary, activity: since, bySlot }
+  const least = short.map(([slot, count], i) => [slot, Math.min(count, counts.reduce((sum, now) => sum + now[i]!, 0))] as const)
+  return { primary, activity: since, bySlot: new Map([...bySlot, ...least]) }
 }
 
 function snapshotOf(counts: Snapshot['counts']): Snapshot {

@@ -1,6 +1,7 @@
-import { rmSync } from 'node:fs'
+import { mkdirSync, rmSync } from 'node:fs'
 import { least } from '../../engine/extremes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
+import { keyFilesIn } from '../backup/backup-folder.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
 import type { SampledKey } from '../key-sample.ts'
 import { keySizes } from '../mover/big-keys.ts'
@@ -32,6 +33,11 @@ export class FirstBatches {
     this.context = context
   }
 
+  /** Of the batches that are not verified. Several moves may be under way. */
+  get folders(): string[] {
+    return [...this.open.values()].map(({ folder }) => folder).filter((folder) => keyFilesIn(folder).length > 0)
+  }
+
   /** @returns the slots that go first @throws TribRefusal, ConnectFailure */
   async begin({ sourceId, targetId, slots }: SlotMove, before: Snapshot): Promise<readonly number[]> {
     const batch = chooseFirstBatch(slots, new Map(before.counts), before.sample)
@@ -39,6 +45,8 @@ export class FirstBatches {
     // A snapshot of its own, because the fewer commands clients send between the two, the fewer missing keys these can excuse.
     const comparison = await Comparison.begin({ ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch }, this.context)
     const folder = unusedFolder(this.firstFolder)
+    // Another move must not choose the same folder while this one reads its keys.
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
     this.open.set(least(batch), { comparison, folder })
     await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch((error: unknown) => {
       if (!(error instanceof TribRefusal)) throw error
@@ -48,10 +56,10 @@ export class FirstBatches {
   }
 
   /** If these slots were a first batch, compares them. Their copy is deleted unless `refuseLoss` throws. */
-  async check(slots: readonly number[], targetId: string, refuseLoss: (compared: Compared, folder: string) => void): Promise<void> {
+  async check(slots: readonly number[], targetId: string, refuseLoss: (compared: Compared) => void): Promise<void> {
     const first = this.open.get(least(slots))
     if (first === undefined) return
-    refuseLoss(await first.comparison.compareSlots(slots, targetId), first.folder)
+    refuseLoss(await first.comparison.compareSlots(slots, targetId))
     rmSync(first.folder, { recursive: true, force: true })
     this.open.delete(least(slots))
   }

@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { SampledKey } from '../key-sample.ts'
 import type { Activity } from './activity.ts'
-import { countedTwice, totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
+import { countedTwice, hasRefusedImport, totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** All that a verdict rests on. */
@@ -72,7 +72,7 @@ export function judge(evidence: Evidence): Verdict {
     lostLibraries: activity.libraryRemovals > 0 ? [] : lostLibraries(before, after),
     activity,
   }
-  const isBroken = facts.changed.length + facts.strandedCount + facts.lostHiddenCount + facts.lostLibraries.length > 0
+  const isBroken = facts.changed.length + facts.strandedCount + facts.lostHiddenCount + facts.lostLibraries.length > 0 || evidence.activity.some(hasRefusedImport)
   const outcome = outcomeOf([...shortfalls.values()], missing, evidence, activity)
   return { ...facts, hasLostKeys: outcome === 'failed', outcome: isBroken ? 'failed' : outcome }
 }

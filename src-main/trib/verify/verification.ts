@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Arrived, TribEvent, Verified } from '../event.ts'
 import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
@@ -7,6 +7,7 @@ import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { TribRefusal } from '../refusal.ts'
+import { shellLine } from '../shell-line.ts'
 import { counted } from '../transcript/counted.ts'
 import type { TribNode } from '../trib-node.ts'
 import { Arrivals } from './arrivals.ts'
@@ -109,13 +110,15 @@ class Verification implements OperationVerification {
     return isDisturbed({ activity: Object.values(this.comparison.activity) })
   }
 
-  firstBatch(move: SlotMove): Promise<readonly number[]> {
-    return this.firstBatches.begin(move, this.comparison.before)
+  async firstBatch(move: SlotMove): Promise<readonly number[]> {
+    const batch = await this.firstBatches.begin(move, this.comparison.before)
+    if (this.failure !== undefined) throw this.failure.refusal
+    return batch
   }
 
   async afterBatch({ targetId, slots }: SlotMove): Promise<void> {
     if (this.failure !== undefined) throw this.failure.refusal
-    await this.firstBatches.check(slots, targetId, (compared, folder) => this.refuseLoss(compared, folder))
+    await this.firstBatches.check(slots, targetId, (compared) => this.refuseLoss(compared))
     if (this.scope.slots !== undefined || this.comparison.before.counts.length === 0) return
     this.movedSlots.set(targetId, [...(this.movedSlots.get(targetId) ?? []), ...slots])
     const compared = await this.comparison.compareSlots(slots, targetId)
@@ -195,12 +198,11 @@ class Verification implements OperationVerification {
     this.comparison = await Comparison.begin(this.scope, this.context)
   }
 
-  /** @param savedIn the folder that has these keys as they were */
-  private refuseLoss({ evidence, verdict }: Compared, savedIn?: string): void {
+  private refuseLoss({ evidence, verdict }: Compared): void {
     if (verdict.outcome !== 'failed') return
     const path = pathOf(this.request, 'txt')
     writeFileSync(path, failureReport(evidence, verdict), { mode: 0o600 })
-    const saved = savedIn !== undefined && existsSync(savedIn) ? [`      The keys of these slots were saved before they moved. Once a node that can load them serves the slots: slotscope trib restore HOST:PORT ${savedIn}`] : []
+    const saved = this.firstBatches.folders.map((folder) => `      The keys of a first batch were saved before they moved. Once a node that can load them serves the slots: ${shellLine(['restore', 'HOST:PORT', folder])}`)
     const refusal = new TribRefusal('KEYS_MISSING', [...failureLines(evidence, verdict), ...saved, `      The counts of each slot are in ${path}`])
     this.failure = { count: countOf(verdict), refusal }
     throw refusal

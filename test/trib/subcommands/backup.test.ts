@@ -44,10 +44,17 @@ describe('trib backup', () => {
 
   it('finds a key that had moved on while it was read', async () => {
     first.keysIn().set(keyOf(5), 'stale')
-    second.keysIn().set(keyOf(5), 'value')
+    third.next(/^SCAN/, () => void second.keysIn().set(keyOf(5), 'value'))
     const { lines } = await backup()
     expect(lines).toContain("1 key that moved meanwhile written to 'keys-moved-meanwhile.jsonl'")
     expect(valuesIn('keys-moved-meanwhile.jsonl')).toEqual(new Map([[keyOf(5), 'value']]))
+  })
+
+  it("saves only the owner's value of a key that another node has too", async () => {
+    first.keysIn().set(keyOf(5), 'stale')
+    second.keysIn().set(keyOf(5), 'value')
+    expect((await backup()).exitCode).toBe(0)
+    expect(readdirSync(folder).filter((name) => name.startsWith('keys-')).flatMap((name) => [...valuesIn(name)])).toEqual([[keyOf(5), 'value']])
   })
 
   it.each([1, 11])('is none while %d keys are out of reach', async (count) => {
@@ -102,7 +109,7 @@ describe('trib backup', () => {
     first.keysIn().set(keyOf(0, 1), 'not moved yet')
     second.keysIn().set(keyOf(0, 2), 'moved')
     expect((await backup()).exitCode).toBe(0)
-    expect([valuesIn(fileOf(first)), valuesIn(fileOf(second))]).toEqual([new Map([[keyOf(0, 1), 'not moved yet']]), new Map([[keyOf(0, 2), 'moved']])])
+    expect([valuesIn(fileOf(first)), valuesIn('keys-moved-meanwhile.jsonl')]).toEqual([new Map([[keyOf(0, 1), 'not moved yet']]), new Map([[keyOf(0, 2), 'moved']])])
   })
 
   it('needs no right to ask how many keys there are', async () => {

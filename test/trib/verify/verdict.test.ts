@@ -52,6 +52,10 @@ describe('slots that have shrunk by three keys each', () => {
   })
 })
 
+it('a target that refused commands of an atomic migration fails, although no key is missing', () => {
+  expect(outcomeOf({ activity: counted('cmdstat_cluster|syncslots:calls=3 unexpected_error_replies:1', { isTarget: true }) })).toBe('failed')
+})
+
 it('deleting commands prove little after a restart, unless the operation has asked for that', () => {
   const activity = counted('run_id:2 cmdstat_del:calls=5000')
   expect([outcomeOf({ after: snapshot({ [SLOT]: 90, 7: 100 }), activity }), outcomeOf({ after: snapshot({ 7: 100 }), activity })]).toEqual(['unsure', 'failed'])

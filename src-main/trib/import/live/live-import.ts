@@ -15,6 +15,7 @@ import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
 import { takenLines, type SwitchedEnd } from './live-words.ts'
+import { doubtScripts, refuseRunningScripts } from './script-calls.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
 import { switchOver, type SwitchOverEnd } from './switch-over.ts'
 import type { SwitchOverCue } from './switch-over-cue.ts'
@@ -126,6 +127,7 @@ export class LiveImport {
   private async ended(end: SwitchedEnd): Promise<SwitchedEnd> {
     const { source, cluster, copier, libraries, context } = this
     await context.verification?.watchServer(source.node)
+    await doubtScripts(source.node, context)
     copier.overwritten?.tell(context.nodes.nameOf(context.nodes.primaryIds[0]!))
     return { ...end, source: source.name, hasEvicted: cluster.hasEvicted, lacksLibraries: !libraries.areAllCopied }
   }
@@ -258,6 +260,7 @@ export class LiveImport {
   private async trySwitchOver(limitMs: number): Promise<SwitchOverEnd> {
     const { source, cluster, record, copier, libraries, context, silentCalls, step } = this
     await context.verification?.refuseEvictions()
+    await refuseRunningScripts(source.node)
     const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, db: step.source.db }, limitMs)
     if (end.kind === 'look-again') {
       this.needsLook = true

@@ -4,6 +4,7 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { presentPrimary } from '../../operation/present-primary.ts'
 import type { SlotMove } from '../../plan/plan-primary.ts'
 import { rangesOf, slotsOf } from '../../plan/slot-ranges.ts'
+import { refuseWithoutDisk } from '../../preflight/takes-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
@@ -70,6 +71,7 @@ export class AtomicMover {
     const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst))]
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
+      await refuseWithoutDisk(this.ends.target)
       this.context.touch(job.slots)
       const refusal = await this.migrate(job)
       if (refusal !== undefined) return { refusal }

@@ -1,0 +1,22 @@
+import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import { refuseTarget } from '../mover/target-probe.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/**
+ * A node that can't save refuses writes, and PING. If an atomic migration sends it keys all the same, it stops with a panic.
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseWithoutDisk(target: TribNode): Promise<void> {
+  const reply = await target.send(['PING'])
+  if (reply.type === 'error' && reply.message.startsWith('MISCONF')) throw refuseTarget(target, reply.message)
+}
+
+/** How many replicas a node needs to take writes (`min-replicas-to-write`), and how many it has. Undefined if it needs none. @throws ConnectFailure */
+export async function replicasToWrite(node: TribNode): Promise<{ readonly neededCount: number; readonly goodCount: number | undefined } | undefined> {
+  const [info, setting] = await Promise.all([infoOf(node, 'replication'), node.send(['CONFIG', 'GET', 'min-replicas-to-write'])])
+  const [good, needed] = [info.get('min_slaves_good_slaves'), replyBytes(replyItems(setting)?.[1])]
+  // INFO has the count only while the setting is in force.
+  if (good === undefined && (info.size > 0 || needed === '0')) return undefined
+  return { neededCount: Number(needed ?? 1), goodCount: good === undefined ? undefined : Number(good) }
+}

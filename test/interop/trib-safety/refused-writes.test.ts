@@ -1,0 +1,51 @@
+import { mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { freePorts } from '../../support/free-ports.ts'
+import { startNode } from '../../support/redis-nodes.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
+import { expectSuccess } from './move-lab.ts'
+
+const WHAT = 'servers that refuse writes'
+
+describe.skipIf(isKindMissing('redis-8.8', WHAT))('a target that would refuse what an atomic migration sends', () => {
+  it('gets its keys one by one once its replica has synced', async () => {
+    const { cluster, source } = await threePrimaries('redis-8.8', 2)
+    await writeMixed(source, namesIn(5000, 3000))
+    for (const spare of cluster.nodes.slice(3)) await spare.call('config', 'set', 'min-replicas-to-write', 1, 'repl-diskless-sync-delay', 3)
+    expectSuccess(await cluster.trib('grow', cluster.address(0), cluster.address(3), cluster.address(4), '--replicas', '1', '--yes'))
+    expect(await cluster.keyTotal()).toBe(3000)
+  })
+
+  it('is refused while it cannot save, and stays up', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    await writeMixed(source, namesIn(5000, 300))
+    await target.call('config', 'set', 'save', '3600 1')
+    rmSync(join(target.folder, 'dump.rdb'), { force: true })
+    mkdirSync(join(target.folder, 'dump.rdb'))
+    await target.call('bgsave')
+    await until('the save has failed', async () => (await target.text('info', 'persistence')).includes('rdb_last_bgsave_status:err'))
+    const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-4999', '--yes')
+    await target.call('config', 'set', 'save', '')
+    expect([code, stderr, await sizesOf(source, target)]).toEqual([1, expect.stringContaining('MISCONF'), [300, 0]])
+  })
+})
+
+describe.skipIf((['redis-6.2', 'redis-7.4'] as const).some((kind) => isKindMissing(kind, WHAT)))('a server whose scripts cannot be stopped', () => {
+  it('is not switched over while clients run them, and not called verified afterwards', async () => {
+    const { cluster } = await threePrimaries('redis-7.4')
+    const server = await startNode('redis-6.2', (await freePorts(1))[0]!, ['--save', ''])
+    onTestFinished(() => server.stop())
+    const count = (): Promise<unknown> => server.call('eval', 'return redis.call("incr", KEYS[1])', 1, 'counter')
+    await count()
+    const client = setInterval(() => void count(), 50)
+    const refused = await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--live', '--yes').finally(() => clearInterval(client))
+    expect([refused.code, refused.stderr]).toEqual([1, expect.stringContaining('Clients run scripts')])
+    const { code, stdout } = await cluster.trib('resume', /trib resume (\S+)/.exec(refused.stderr)![1]!, '--yes')
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/can still write there.*Not fully verified/s)])
+    const reader = cluster.client()
+    expect(await reader.get('counter').finally(() => reader.disconnect())).toBe(await server.text('get', 'counter'))
+  })
+})
