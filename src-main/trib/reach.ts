@@ -1,7 +1,7 @@
-import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
 import { isLoopback } from '../explorer/address.ts'
 import type { LoadedNode } from './cluster-view.ts'
 import { listedPoint, type MeetingPoint, newcomersPoint, whoIsMet } from './meeting-point.ts'
+import { settingOf } from './node-settings.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -34,7 +34,6 @@ export async function refuseUnreachable(nodes: readonly LoadedNode[]): Promise<v
 
 /** Also false if the server doesn't tell. Then the wait for it to join will show it. */
 async function listensToItselfOnly(node: TribNode): Promise<boolean> {
-  const [, bind] = replyItems(await node.send(['CONFIG', 'GET', 'bind'])) ?? []
-  const hosts = (replyBytes(bind) ?? '').split(' ').filter((host) => host !== '')
+  const hosts = ((await settingOf(node, 'bind')) ?? '').split(' ').filter((host) => host !== '')
   return hosts.length > 0 && hosts.every((host) => isLoopback(host.replace(/^-/, '')))
 }

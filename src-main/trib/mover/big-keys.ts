@@ -1,7 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import type { BigKey } from '../event.ts'
+import { nodeTimeoutMsOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { PATIENT_MS } from './slot-commands.ts'
@@ -26,8 +27,7 @@ export class BigKeyWatch {
 
   /** @param member the node of the cluster whose timeout counts */
   static async of(node: TribNode, member = node): Promise<BigKeyWatch> {
-    const [timeout, info] = await Promise.all([member.send(['CONFIG', 'GET', 'cluster-node-timeout'], PATIENT_MS), node.send(['INFO', 'memory'], PATIENT_MS)])
-    const timeoutMs = Number(replyBytes(replyItems(timeout)?.[1]) ?? USUAL_NODE_TIMEOUT_MS)
+    const [timeoutMs = USUAL_NODE_TIMEOUT_MS, info] = await Promise.all([nodeTimeoutMsOf(member, PATIENT_MS), node.send(['INFO', 'memory'], PATIENT_MS)])
     const limitBytes = timeoutMs * SHARE_OF_NODE_TIMEOUT * BYTES_PER_MS
     const fields = parseInfoFields(replyBytes(info) ?? '')
     const usedBytes = Number(fields.get('used_memory_dataset') ?? fields.get('used_memory') ?? Infinity)

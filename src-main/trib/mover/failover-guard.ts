@@ -1,5 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { nodeTimeoutMsOf } from '../operation/move-survey.ts'
+import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import type { Credentials } from '../../explorer/credentials.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -25,18 +25,18 @@ export async function migrationAddress(source: TribNode, target: TribNode, targe
 
 /** The host that nodes use among themselves. Valkey 8.1 and later may announce another one to clients. Undefined if there is no other one. */
 async function innerHost(target: TribNode): Promise<string | undefined> {
-  const outer = await Promise.all(['cluster-announce-client-ipv4', 'cluster-announce-client-ipv6'].map((name) => setting(target, name)))
+  const outer = await Promise.all(['cluster-announce-client-ipv4', 'cluster-announce-client-ipv6'].map((name) => settingOf(target, name)))
   if (outer.every((host) => host === undefined || host === '')) return undefined
-  const [announced, bound] = await Promise.all(['cluster-announce-ip', 'bind'].map((name) => setting(target, name)))
+  const [announced, bound] = await Promise.all(['cluster-announce-ip', 'bind'].map((name) => settingOf(target, name)))
   return [announced, bound?.split(' ')[0]].find((host) => host !== undefined && isIP(host) !== 0)
 }
 
 /** Undefined if the servers don't say. Then the listed port is the best guess. */
 async function portFor(source: TribNode, target: TribNode): Promise<number | undefined> {
-  const usesTls = await setting(source, 'tls-cluster')
-  const [plain, secure] = await Promise.all([setting(target, 'port'), setting(target, 'tls-port')])
+  const usesTls = await settingOf(source, 'tls-cluster')
+  const [plain, secure] = await Promise.all([settingOf(target, 'port'), settingOf(target, 'tls-port')])
   if (usesTls === undefined || plain === undefined || secure === undefined) return undefined
-  const [announcedPlain, announcedSecure] = await Promise.all([setting(target, 'cluster-announce-port'), setting(target, 'cluster-announce-tls-port')])
+  const [announcedPlain, announcedSecure] = await Promise.all([settingOf(target, 'cluster-announce-port'), settingOf(target, 'cluster-announce-tls-port')])
   const port = usesTls === 'yes' ? portOf(announcedSecure) ?? portOf(secure) : portOf(announcedPlain) ?? portOf(plain)
   if (port !== undefined) return port
   throw new TribRefusal('MOVE_FAILED', [
@@ -47,11 +47,6 @@ async function portFor(source: TribNode, target: TribNode): Promise<number | und
 
 function portOf(text: string | undefined): number | undefined {
   return text === undefined || text === '0' ? undefined : Number(text)
-}
-
-async function setting(node: TribNode, name: string): Promise<string | undefined> {
-  const items = replyItems(await node.send(['CONFIG', 'GET', name]))
-  return replyBytes(items?.[1])
 }
 
 /**

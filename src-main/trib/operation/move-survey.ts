@@ -1,4 +1,3 @@
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { BigKey } from '../event.ts'
 import { BigKeyWatch, keySizes } from '../mover/big-keys.ts'
@@ -92,11 +91,4 @@ async function searchBigKeys(move: SlotMove, counts: readonly number[], source: 
     if (counts[i]! > SEARCH_BATCH) return { bigKeys, isComplete: false }
   }
   return { bigKeys, isComplete: true }
-}
-
-/** The node timeout that a node runs with; undefined if it doesn't tell. */
-export async function nodeTimeoutMsOf(node: TribNode): Promise<number | undefined> {
-  const reply = await node.send(['CONFIG', 'GET', 'cluster-node-timeout'])
-  const text = replyBytes(replyItems(reply)?.[1])
-  return text === undefined ? undefined : Number(text)
 }

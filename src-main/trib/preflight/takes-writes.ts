@@ -1,6 +1,6 @@
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { refuseTarget } from '../mover/target-probe.ts'
+import { settingOf } from '../node-settings.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /**
@@ -14,8 +14,8 @@ export async function refuseWithoutDisk(target: TribNode): Promise<void> {
 
 /** How many replicas a node needs to take writes (`min-replicas-to-write`), and how many it has. Undefined if it needs none. @throws ConnectFailure */
 export async function replicasToWrite(node: TribNode): Promise<{ readonly neededCount: number; readonly goodCount: number | undefined } | undefined> {
-  const [info, setting] = await Promise.all([infoOf(node, 'replication'), node.send(['CONFIG', 'GET', 'min-replicas-to-write'])])
-  const [good, needed] = [info.get('min_slaves_good_slaves'), replyBytes(replyItems(setting)?.[1])]
+  const [info, needed] = await Promise.all([infoOf(node, 'replication'), settingOf(node, 'min-replicas-to-write')])
+  const good = info.get('min_slaves_good_slaves')
   // INFO has the count only while the setting is in force.
   if (good === undefined && (info.size > 0 || needed === '0')) return undefined
   return { neededCount: Number(needed ?? 1), goodCount: good === undefined ? undefined : Number(good) }

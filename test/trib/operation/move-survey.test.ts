@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { moveMs } from '../../../src-main/trib/operation/move-pace.ts'
-import { nodeTimeoutMsOf, surveyMove, type MoveEstimate } from '../../../src-main/trib/operation/move-survey.ts'
+import { nodeTimeoutMsOf } from '../../../src-main/trib/node-settings.ts'
+import { surveyMove, type MoveEstimate } from '../../../src-main/trib/operation/move-survey.ts'
 import { TribNode } from '../../../src-main/trib/trib-node.ts'
 import { PaperCluster, type PaperNode } from './paper-cluster.ts'
 

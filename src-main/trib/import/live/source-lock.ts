@@ -1,6 +1,6 @@
-import { replyBytes, replyItems } from '../../../engine/resp/reply-value.ts'
 import type { NodeAddress } from '../../../explorer/hop-trace.ts'
 import { formatAddress } from '../../../explorer/address.ts'
+import { settingOf } from '../../node-settings.ts'
 import { TribRefusal } from '../../refusal.ts'
 import type { TribNode } from '../../trib-node.ts'
 
@@ -23,7 +23,7 @@ const UNREACHABLE_COUNT = '1000000000'
 export async function writeSettingsOf(node: TribNode): Promise<OldSetting[] | undefined> {
   const settings: OldSetting[] = []
   for (const name of [GREATEST_LAG, LEAST_REPLICAS]) {
-    const value = replyBytes(replyItems(await node.send(['CONFIG', 'GET', name]))?.[1])
+    const value = await settingOf(node, name)
     if (value === undefined || (await node.send(['CONFIG', 'SET', name, value])).type === 'error') return undefined
     settings.push({ ...plain(node.address), name, value })
   }
