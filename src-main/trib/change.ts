@@ -19,6 +19,7 @@ import type { Preflight } from './preflight/moves.ts'
 import { preflightNewReplicas } from './preflight/new-replicas.ts'
 import { preflightPlanned } from './preflight/operation.ts'
 import { fullNodeWarning } from './preflight/room.ts'
+import { preflightUsers } from './preflight/users.ts'
 import { announceEstimates } from './preview.ts'
 import { TribRefusal } from './refusal.ts'
 import { ATOMIC_SERVERS } from './mover/atomic/offered-dialect.ts'
@@ -172,7 +173,7 @@ export interface PlannedChange {
  */
 export async function carryOut(view: ClusterView, change: PlannedChange, request: ChangeRequest): Promise<ChangeOutcome> {
   const plan: OperationPlan = { version: 1, kind: change.kind, nodes: [...plannedNodes(view), ...(change.newcomers ?? [])], steps: change.steps }
-  for (const text of await preflightNewReplicas(plan, view, request)) request.onEvent({ kind: 'warning', text })
+  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]) request.onEvent({ kind: 'warning', text })
   request.savePlan?.(plan)
   if (plan.steps.length === 0) return 'nothing-to-do'
   if (request.isDryRun === true) {

@@ -29,8 +29,9 @@ export async function readReplicaLink(replica: TribNode, primary: TribNode): Pro
   const listed = entriesOf(replica, listedReplicas(primaryInfo))
   const isOnline = listed.length > 0 && listed.every((entry) => entry.isOnline)
   if (own.link.state === 'connected') return isOnline && own.historyId === theirs.historyId ? { state: 'synced' } : syncing(replica, primary)
-  // During repl-diskless-sync-delay only the primary knows that a sync is coming.
-  return own.link.state === 'sync' || listed.some((entry) => !entry.isOnline) ? syncing(replica, primary) : down(replica, primary)
+  // A replica that its primary turns away says that a sync is in progress, too. During repl-diskless-sync-delay only the primary knows of one.
+  const isReceiving = own.link.state === 'sync' && replicaInfo.get('master_sync_read_bytes') !== '0'
+  return isReceiving || listed.some((entry) => !entry.isOnline) ? syncing(replica, primary) : down(replica, primary)
 }
 
 /** A primary knows its replicas by address only, and behind NAT or TLS by another one than we do. Then any entry may be the replica's. */

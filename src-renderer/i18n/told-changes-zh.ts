@@ -53,6 +53,11 @@ const WAYS: readonly Rule[] = [
 ]
 
 const WARNINGS: readonly Rule[] = [
+  [/^These ACL users differ between (\S+) and (\S+): (.+)\. Nodes don't share users.*$/, (node, other, names) => `${node} 与 ${other} 上的这些 ACL 用户不同：${names}。节点之间不共享用户，客户端在该节点上可能被拒绝，也可能获得更多权限。`],
+  [/^The cluster has other values than (\S+) for (\d+) of its keys\..* To bring them back: (.+)$/, (source, count, command) => `集群中有 ${count} 个键的值与 ${source} 不同。这些值可能更新，因此已保存。恢复命令：${command}`],
+  [/^(\S+) may have lost writes in a restart or a failover\.$/, (source) => `${source} 可能在重启或故障转移中丢失了写入。`],
+  [/^(\S+) is a replica\. Its primary (\S+) is copied, and.*$/, (replica, primary) => `${replica} 是副本。将复制它的主节点 ${primary}，切换后该主节点不再接受写入。`],
+  [/^(\S+) has newer writes than the RDB file beside it, and restore does not read it\.$/, (name) => `${name} 含有比旁边的 RDB 文件更新的写入，恢复时不会读取它。`],
   [/^MIGRATE waits only (\d+) ms for (\S+), because.*$/, (ms, node) => `MIGRATE 最多等待 ${node} ${ms} 毫秒，之后副本可能会取代它。如需等待更久，请调高 cluster-node-timeout。`],
   [/^(\S+) is full, and may evict a few keys.*$/, (node) => `${node} 的内存已满，可能会为 trib 连接的缓冲区淘汰少量键，预演时也是如此。`],
   [/^(\S+) has evicted (\d+) keys? meanwhile\.$/, (node, count) => `${node} 在此期间淘汰了 ${count} 个键。`],
@@ -106,6 +111,7 @@ const REPAIRS: readonly Rule[] = [
   [/^(\S+) does not know that (\S+) serves (\d+) slot\(s\) and sends clients elsewhere\.$/, (node, owner, count) => `${node} 不知道 ${count} 个槽属于 ${owner}，会把客户端引向别处。`],
   [/^Master (\S+) is gone; its replica (\S+) has its keys$/, (primary, replica) => `主节点 ${primary} 已消失，它的副本 ${replica} 有它的键。`],
   [/^Master (\S+) is gone; its replica (\S+) has none of its keys$/, (primary, replica) => `主节点 ${primary} 已消失，它的副本 ${replica} 没有它的任何键。`],
+  [/^If a key is at two nodes with different values, the value that moves.*$/, '如果同一个键在两个节点上的值不同，迁入的值会覆盖另一个值，被覆盖的值会先保存（--replace）。'],
   [/^all keys of that master are lost, even if it returns\.$/, '该主节点的所有键都会丢失，即使它恢复也一样。'],
   [/^If a lost node held keys of them, they are not in the cluster any more\.$/, '如果丢失的节点上有它们的键，这些键已不在集群中。'],
   [/^None for the keys(?: that are there\.|: they stay.*)$/, '现有的键不受影响。'],
@@ -119,6 +125,10 @@ const REPAIRS: readonly Rule[] = [
 ]
 
 const REFUSALS: readonly Rule[] = [
+  [/^trib cannot use master (\S+), but the cluster has not lost it\..*$/, (node) => `trib 无法使用主节点 ${node}，但集群仍能联系到它。如果由其他节点取代，它会丢弃自己的键。`],
+  [/^Give trib access to it\. If it hangs.*$/, '请让 trib 能够访问它。如果它没有响应，请在节点超时之后再次修复。'],
+  [/^(.+) and (.+) have different values of (.+)\. Nothing was restored\.$/, (one, other, key) => `${one} 和 ${other} 中 ${key} 的值不同。未恢复任何内容。`],
+  [/^Keep one snapshot of each server in the folder.*$/, '请在文件夹中只保留每台服务器的一个快照，或分两个文件夹恢复，先恢复较新的。'],
   [/^Please fix your cluster problems before .+$/, '集群存在问题，请先修复。'],
   [/^The slots cannot be moved as a whole: (.+)$/s, (why) => `这些槽无法整体迁移：${WAYS.map(([pattern, words]) => (pattern.test(why) && typeof words === 'string' ? words : '')).join('') || why}`],
   [/^Every node has the weight 0, so none can take the slots\.$/, '所有节点的权重都为 0，没有节点可以接收槽。'],

@@ -1,5 +1,6 @@
 import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { writeKeyCounts } from './key-counts.ts'
 import { storedLine, type StoredKey } from './stored-key.ts'
 
 /** The key files of a backup end in this until all keys are there. */
@@ -22,6 +23,8 @@ export interface KeyFile {
   /** An RDB file names the databases of its keys itself. */
   readonly database: number | 'snapshot'
   readonly isFinished: boolean
+  /** How many keys it was written with, where that is known. */
+  readonly keyCount?: number | undefined
 }
 
 /** The key files in a folder. */
@@ -36,6 +39,7 @@ export function keyFilesIn(folder: string): KeyFile[] {
 export class BackupFolder {
   readonly path: string
   private readonly names: string[] = []
+  private readonly keyCounts = new Map<string, number>()
 
   constructor(path: string) {
     this.path = path
@@ -65,6 +69,7 @@ export class BackupFolder {
         keyCount += keys.length
       }
       fsyncSync(fd)
+      this.keyCounts.set(name, keyCount)
       return keyCount
     } finally {
       closeSync(fd)
@@ -91,6 +96,7 @@ export class BackupFolder {
     const others = readdirSync(this.path).filter((name) => (KEY_FILE.test(name) || [DATABASES_GUARD, LIBRARY_FILE, LIBRARY_FILE + UNFINISHED].includes(name)) && !own.has(name))
     for (const name of others) renameSync(join(this.path, name), this.freePath(`${name}.old`))
     for (const name of this.names) renameSync(join(this.path, name + UNFINISHED), join(this.path, name))
+    writeKeyCounts(this.path, this.keyCounts)
     writeFileSync(join(this.path, 'nodes.json'), `${JSON.stringify(nodes, undefined, 2)}\n`)
     return others
   }

@@ -1,20 +1,43 @@
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
-import { snapshotsIn } from './snapshot-backup.ts'
+import { notWhole, readKeyCounts } from './key-counts.ts'
+import { primaryIdsIn, refuseMissingPrimaries, snapshotsIn } from './snapshot-backup.ts'
 
-/** The finished files. With `isPartial`, also the unfinished ones that have no finished counterpart. In a folder without either, its RDB files. */
-export function filesToRestore({ folder, isPartial }: { readonly folder: string; readonly isPartial?: boolean | undefined }, onEvent: TribListener): readonly KeyFile[] {
+const OF_A_NODE = /^keys-.*-([0-9a-f]{40})\.jsonl$/
+
+interface RestoreChoices {
+  readonly folder: string
+  readonly isPartial?: boolean | undefined
+  readonly replace?: boolean | undefined
+}
+
+/**
+ * The finished files. With `isPartial`, also the unfinished ones, which are newer and so in the place where their values stay. In a folder
+ * without either, its RDB files.
+ * @throws TribRefusal
+ */
+export function filesToRestore({ folder, isPartial, replace }: RestoreChoices, onEvent: TribListener): readonly KeyFile[] {
   const own = readFolder(folder)
   const all = own.length > 0 ? own : snapshotsIn(folder, isPartial === true, onEvent).map((name): KeyFile => ({ name, database: 'snapshot', isFinished: true }))
-  const finished = all.filter(({ isFinished }) => isFinished)
-  const names = new Set(finished.map(({ name }) => name))
-  const unfinished = all.filter(({ name, isFinished }) => !isFinished && !names.has(name.slice(0, -UNFINISHED.length)))
-  if (isPartial === true && all.length > 0) return [...finished, ...unfinished]
+  const [finished, unfinished] = [all.filter(({ isFinished }) => isFinished), all.filter(({ isFinished }) => !isFinished)]
+  if (isPartial === true && all.length > 0) return replace === true ? [...finished, ...unfinished] : [...unfinished, ...finished]
   if (finished.length === 0 && unfinished.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`])
   if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`])
   if (unfinished.length > 0) onEvent({ kind: 'warning', text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.` })
-  return finished
+  return own.length > 0 ? wholeBackup(folder, finished) : finished
+}
+
+/** Adds to each file how many keys it must have. @throws TribRefusal if one is missing */
+function wholeBackup(folder: string, files: readonly KeyFile[]): KeyFile[] {
+  const presentIds = new Set(files.flatMap(({ name }) => OF_A_NODE.exec(name)?.[1] ?? []))
+  if (presentIds.size > 0) {
+    const ids = primaryIdsIn(folder)
+    refuseMissingPrimaries(folder, ids.length, ids.filter((id) => presentIds.has(id)).length)
+  }
+  const keyCounts = readKeyCounts(folder)
+  for (const [name, keyCount] of keyCounts) if (keyCount > 0 && !files.some((file) => file.name === name)) throw notWhole(folder, `${name} is missing`)
+  return files.map((file) => ({ ...file, keyCount: keyCounts.get(file.name) }))
 }
 
 function readFolder(folder: string): readonly KeyFile[] {

@@ -4,8 +4,10 @@ import { whatIsThere } from '../safe-deletion.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { KeyFile } from './backup-folder.ts'
+import { notWhole } from './key-counts.ts'
 import { batchesOf, livingKeys } from './key-files.ts'
 import type { KeyOwners } from './key-owners.ts'
+import { SnapshotOverlap } from './snapshot-overlap.ts'
 import type { StoredKey } from './stored-key.ts'
 
 interface SurveyChoices {
@@ -32,15 +34,20 @@ export class RestoreSurvey {
   static async of(files: readonly KeyFile[], owners: KeyOwners, choices: SurveyChoices): Promise<RestoreSurvey> {
     const survey = new RestoreSurvey(await IncomingKeys.for(owners))
     const databases = new Set<number>()
+    const overlap = new SnapshotOverlap()
     for (const file of files) {
+      let readCount = 0
       if (file.database === 'snapshot') choices.onEvent({ kind: 'step', text: `Checking ${file.name}` })
       for await (const { database, keys } of batchesOf(choices.folder, file)) {
+        readCount += keys.length
+        if (file.database === 'snapshot' && files.length > 1) overlap.add(file.name, { database, keys })
         if (!databases.has(database)) await refuseMissingDatabase(owners, database)
         databases.add(database)
         const living = livingKeys(keys, choices)
         survey.endedCount += keys.length - living.length
         await Promise.all([...owners.group(living)].map(([owner, own]) => survey.look(owner, database, own)))
       }
+      if (readCount < (file.keyCount ?? 0)) throw notWhole(choices.folder, `${file.name} has ${readCount} of its ${file.keyCount} keys`)
     }
     return survey
   }

@@ -6,6 +6,7 @@ import { textOfFile } from '../../explorer/user-text.ts'
 import type { TribListener } from '../event.ts'
 import { libraryNameOf } from '../function-libraries.ts'
 import { TribRefusal } from '../refusal.ts'
+import { notWhole } from './key-counts.ts'
 import type { KeyBatch } from './stored-key.ts'
 
 /* Backups that consist of RDB files: those of `redis-cli --cluster backup` and of `slotscope cli --rdb`, or files copied from servers. */
@@ -25,19 +26,34 @@ function isSnapshot(name: string): boolean {
  */
 export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribListener): string[] {
   const names = readdirSync(folder).filter(isSnapshot).sort()
+  refuseAppendOnlyLogs(folder, isPartial, onEvent)
   if (!names.some((name) => OF_A_NODE.test(name))) return names
   const ids = primaryIdsIn(folder)
   const newestFirst = names.toSorted((a, b) => statSync(join(folder, b)).mtimeMs - statSync(join(folder, a)).mtimeMs)
   const current = ids.flatMap((id) => newestFirst.find((name) => name.endsWith(`-${id}.rdb`)) ?? [])
-  const lack = ids.length === 0 ? `${LAYOUT} is missing or damaged` : `it has files of ${current.length} of its ${ids.length} primaries`
-  if (!isPartial && (ids.length === 0 || current.length < ids.length)) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} is not whole: ${lack}. --partial restores what it holds.`])
+  if (!isPartial) refuseMissingPrimaries(folder, ids.length, current.length)
   if (ids.length === 0) return names
   for (const name of names) if (!current.includes(name)) onEvent({ kind: 'warning', text: `${name} is no part of the last backup in this folder, and is left out.` })
   return current
 }
 
+/** The RDB file of an `appendonlydir` has the keys as they were at its last rewrite. */
+function refuseAppendOnlyLogs(folder: string, isPartial: boolean, onEvent: TribListener): void {
+  const log = readdirSync(folder).find((name) => /^[^.].*\.incr\.aof$/i.test(name) && statSync(join(folder, name)).size > 0)
+  if (log === undefined) return
+  const text = `${log} has newer writes than the RDB file beside it, and restore does not read it.`
+  if (!isPartial) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${text}`, '      Start a server on these files, and use trib import. --partial restores the RDB file alone.'])
+  onEvent({ kind: 'warning', text })
+}
+
+/** @throws TribRefusal unless a backup has the files of all primaries of its layout */
+export function refuseMissingPrimaries(folder: string, primaryCount: number, presentCount: number): void {
+  if (primaryCount === 0) throw notWhole(folder, `${LAYOUT} is missing or damaged`)
+  if (presentCount < primaryCount) throw notWhole(folder, `it has files of ${presentCount} of its ${primaryCount} primaries`)
+}
+
 /** Read as text, because redis-cli doesn't always write valid JSON. */
-function primaryIdsIn(folder: string): string[] {
+export function primaryIdsIn(folder: string): string[] {
   const path = join(folder, LAYOUT)
   const text = existsSync(path) ? readable(LAYOUT, () => textOfFile(readFileSync(path))) : ''
   if (!/\}[ \t-\r]*\][ \t-\r]*$/.test(text)) return []

@@ -10,6 +10,7 @@ import { loadCluster, type ClusterView, type LoadedNode } from '../cluster-view.
 import { databaseSizes, inEachDatabase, keyCountOf, limitToVisibleDatabase } from '../databases.ts'
 import type { TribEvent, TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
+import { missingPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
@@ -154,7 +155,7 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
 
 /** @throws TribRefusal if nodes with keys could not be reached, or if slots changed hands meanwhile, so that keys may be missing */
 async function refuseIncomplete(view: ClusterView): Promise<void> {
-  const lost = view.missing.filter(({ line }) => line.role === 'primary' && line.slotRanges.length > 0)
+  const lost = missingPrimaries(view)
   if (lost.length > 0) throw new TribRefusal('UNREACHABLE', [`[ERR] ${lost.length} master(s) with slots could not be reached; their keys are not in the backup: ${lost.map(({ line }) => line.nodeId).join(', ')}`])
   for (const { node, myself } of view.loaded) {
     const now = (await node.view()).myself

@@ -8,6 +8,7 @@ import { runOperation, runUnjournalled } from '../operation/run-operation.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { Step } from '../plan/step.ts'
 import { planCreate, refuseCreate, type CreatePlan } from '../plan/create-plan.ts'
+import { differentUsers } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, connectAll, type NodeView, type TribAccess, type TribNode } from '../trib-node.ts'
 import { announcePlan } from './create-announcement.ts'
@@ -65,6 +66,7 @@ export async function createCluster(request: CreateRequest): Promise<CreateResul
     const candidates = (await readNewcomers(nodes)).map((view): Candidate => ({ nodeId: view.myself.nodeId, ...view.node.address, node: view.node, view }))
     const plan = planCreate(candidates, request.replicas)
     announcePlan(plan, request.onEvent)
+    for (const text of await differentUsers(nodes[0]!, nodes.slice(1))) request.onEvent({ kind: 'warning', text })
     if (request.confirm && !(await request.confirm(QUESTION))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
     return await carryOut(plan, request)
   } catch (error) {

@@ -1,11 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { asciiUpper } from '../../engine/ascii.ts'
 import { carryOut, type ChangeRequest } from '../change.ts'
-import type { ClusterView, LoadedNode } from '../cluster-view.ts'
+import type { ClusterView, LoadedNode, MissingNode } from '../cluster-view.ts'
 import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
 import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
 import { loadCluster } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { refuseServingPrimaries } from '../lost-primaries.ts'
 import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 
@@ -26,16 +27,16 @@ export async function promoteReplicas(view: ClusterView, request: PromotionReque
   if (orphansOf(view).length === 0) return 0
   const later = await afterElection(view, request)
   try {
+    refuseServingPrimaries(later, orphansOf(later))
     let count = 0
-    for (const { dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(dead, replicas, request), request)
+    for (const { line: dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(dead, replicas, request), request)
     return count
   } finally {
     later.close()
   }
 }
 
-interface Orphan {
-  readonly dead: ClusterNodeLine
+interface Orphan extends MissingNode {
   readonly replicas: readonly LoadedNode[]
 }
 
@@ -44,10 +45,11 @@ interface Successor extends LoadedNode {
 }
 
 function orphansOf(view: ClusterView): Orphan[] {
-  return view.missing.flatMap(({ line }) => {
+  return view.missing.flatMap((missing) => {
+    const { line } = missing
     if (line.role !== 'primary' || line.slotRanges.length === 0) return []
     const replicas = view.loaded.filter(({ myself }) => myself.primaryId === line.nodeId)
-    return replicas.length === 0 ? [] : [{ dead: line, replicas }]
+    return replicas.length === 0 ? [] : [{ ...missing, replicas }]
   })
 }
 

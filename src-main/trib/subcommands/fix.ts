@@ -4,6 +4,7 @@ import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
 import { contestedSlots, openSlotFindings, uncoveredSlots } from '../findings.ts'
+import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { resumeOperation, rollBackOperation } from '../operation/run-operation.ts'
 import { planBelief, planRivalClaims, planStray, STRAY_RISK } from '../plan/fix/contested-slots.ts'
@@ -47,6 +48,8 @@ const SLOTS = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
 const GOSSIP_MS = 3000
 /** The same for replicas, which can't be told. With a node timeout of 15 s, a node may not hear from another for half of that (clusterCron). */
 const REPLICA_GOSSIP_MS = 10_000
+
+const REPLACE_RISK = 'If a key is at two nodes with different values, the value that moves replaces the other, which is saved first (--replace).'
 
 /** Failures that stop one repair, but not the others. */
 const TOLD: readonly TribRefusalCode[] = [...CANNOT_MOVE_ON, 'BUSY_KEYS', 'MOVE_FAILED', 'COMMAND_FAILED', 'NEEDS_FIX']
@@ -118,7 +121,7 @@ class FixRun {
     if (slots.length === 0) return
     const facts = await readRepairFacts(view, slots, this.request)
     const repair = withDoubts(planRivalClaims(facts.bySlot), facts)
-    announceRepair(repair, view, this.request.onEvent)
+    announceRepair(this.withTrueRisk(repair), view, this.request.onEvent)
     if ((await this.carryThrough(view, repair.steps)) === 'done') this.repairCount += 1
   }
 
@@ -203,7 +206,7 @@ class FixRun {
 
   /** Carries out repairs. If that fails, it is reported, and fix goes on with the next ones. */
   private async apply(view: ClusterView, repairs: readonly Repair[]): Promise<void> {
-    for (const repair of repairs) announceRepair(repair, view, this.request.onEvent)
+    for (const repair of repairs) announceRepair(this.withTrueRisk(repair), view, this.request.onEvent)
     const steps = ownersFirst(repairs.flatMap((repair) => repair.steps))
     try {
       const outcome = await this.carryThrough(view, steps)
@@ -252,6 +255,10 @@ class FixRun {
     }
   }
 
+  private withTrueRisk(repair: Repair): Repair {
+    return this.request.settings?.replace === true && repair.risk.includes('different values stops the repair') ? { ...repair, risk: REPLACE_RISK } : repair
+  }
+
   private telling(view: ClusterView): FixRequest['onEvent'] {
     return (event) => {
       this.request.onEvent(event)
@@ -262,7 +269,8 @@ class FixRun {
   }
 
   private refuseUnreachable(view: ClusterView, what: string): void {
-    const lost = view.missing.filter(({ line }) => line.role === 'primary' && line.slotRanges.length > 0)
+    const lost = missingPrimaries(view)
+    refuseServingPrimaries(view, lost)
     if (lost.length === 0 || this.request.withUnreachable === true) return
     throw new TribRefusal('NOT_REPAIRED', [
       `*** Fixing ${what} with ${lost.length} unreachable masters is dangerous: slots about masters that are not reachable would count as not covered and be given to the reachable nodes.`,

@@ -30,7 +30,7 @@ describe('the folder of a backup', () => {
     expect(await folder.write('keys-a.jsonl', batches([KEY, KEY], [], [KEY]))).toBe(3)
     expect([folder.hasKeys, names(), readFileSync(join(path, 'keys-a.jsonl.part'), 'utf8')]).toEqual([true, ['keys-a.jsonl.part'], `${storedLine(KEY)}\n`.repeat(3)])
     expect(folder.finish([{ name: 'x' }])).toEqual([])
-    expect(names()).toEqual(['keys-a.jsonl', 'nodes.json'])
+    expect(names()).toEqual(['key-counts.json', 'keys-a.jsonl', 'nodes.json'])
     expect(JSON.parse(readFileSync(join(path, 'nodes.json'), 'utf8'))).toEqual([{ name: 'x' }])
   })
 
@@ -40,7 +40,7 @@ describe('the folder of a backup', () => {
     const folder = new BackupFolder(path)
     await folder.write('keys-a.jsonl', batches([KEY]))
     expect(folder.finish([]).sort()).toEqual(['db1-keys-gone.jsonl', 'keys--databases.jsonl', 'keys-b.jsonl.part', 'keys-gone.jsonl'])
-    expect(names()).toEqual(['db1-keys-gone.jsonl.old', 'keys--databases.jsonl.old', 'keys-a.jsonl', 'keys-b.jsonl.part.old', 'keys-gone.jsonl.old', 'keys-gone.jsonl.old.2', 'keys-gone.jsonl.old.3', 'nodes.json', 'notes.txt'])
+    expect(names()).toEqual(['db1-keys-gone.jsonl.old', 'key-counts.json', 'keys--databases.jsonl.old', 'keys-a.jsonl', 'keys-b.jsonl.part.old', 'keys-gone.jsonl.old', 'keys-gone.jsonl.old.2', 'keys-gone.jsonl.old.3', 'nodes.json', 'notes.txt'])
     expect(readFileSync(join(path, 'keys-gone.jsonl.old.3'), 'utf8')).toBe('keys-gone.jsonl')
     expect(keyFilesIn(path).map(({ name }) => name)).toEqual(['keys-a.jsonl'])
   })
@@ -51,7 +51,7 @@ describe('the folder of a backup', () => {
     await folder.write(keyFileName('a', 12), batches([KEY]))
     folder.finish([])
     const guard = 'keys--databases.jsonl'
-    expect([names(), readStoredLine(readFileSync(join(path, guard), 'utf8'))]).toEqual([['db12-keys-a.jsonl', guard, 'keys-a.jsonl', 'nodes.json'], undefined])
+    expect([names(), readStoredLine(readFileSync(join(path, guard), 'utf8'))]).toEqual([['db12-keys-a.jsonl', 'key-counts.json', guard, 'keys-a.jsonl', 'nodes.json'], undefined])
     expect(keyFilesIn(path)).toEqual([{ name: 'db12-keys-a.jsonl', database: 12, isFinished: true }, { name: 'keys-a.jsonl', database: 0, isFinished: true }])
   })
 

@@ -57,10 +57,10 @@ function nodesText(node: PaperNode): string {
     first = next
   }
   return [...ranges].map(([nodeId, own]) => {
-    const { name, port, primaryId, epoch } = cluster.find(nodeId)!
+    const { name, port, primaryId, epoch, isDown } = cluster.find(nodeId)!
     const isMyself = nodeId === node.nodeId
     const open = isMyself ? [...[...node.migrating].map(([slot, to]) => `[${slot}->-${to}]`), ...[...node.importing].map(([slot, from]) => `[${slot}-<-${from}]`)] : []
-    return [nodeId, `${name}@${port + 10000}`, `${isMyself ? 'myself,' : ''}${primaryId === undefined ? 'master' : 'slave'}`, primaryId ?? '-', 0, 0, epoch, 'connected', ...own.map((range) => range.join('-')), ...open].join(' ')
+    return [nodeId, `${name}@${port + 10000}`, `${isMyself ? 'myself,' : ''}${primaryId === undefined ? 'master' : 'slave'}`, primaryId ?? '-', 0, 0, epoch, isDown ? 'disconnected' : 'connected', ...own.map((range) => range.join('-')), ...open].join(' ')
   }).join('\n')
 }
 

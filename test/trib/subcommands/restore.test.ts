@@ -132,10 +132,17 @@ describe('trib restore', () => {
     keep('keys-x.jsonl', keyNamed(A))
     keep('keys-x.jsonl.part', keyNamed(B))
     writeFileSync(join(folder, 'keys-y.jsonl.part'), `\n${storedLine(keyNamed(C))}\n["cut`)
-    expect((await restore()).lines).toContain(`[WARNING] A backup into ${folder} was not finished: what it holds in 1 file(s) named *.part is left out. --partial restores it, too.`)
+    expect((await restore()).lines).toContain(`[WARNING] A backup into ${folder} was not finished: what it holds in 2 file(s) named *.part is left out. --partial restores it, too.`)
     expect([restoredAt('a').length, restoredAt('b').length]).toEqual([1, 0])
     expect((await restore(' --partial')).exitCode).toBe(0)
-    expect([restoredAt('a').length, restoredAt('b').length]).toEqual([2, 1])
+    expect([restoredAt('a').length, restoredAt('b').length]).toEqual([3, 1])
+  })
+
+  it.each([['', ['new', 'old']], [' --replace', ['old', 'new']]])('lets the newer value stay, although its file was not finished:%s', async (option, order) => {
+    keep('keys-x.jsonl', keyNamed(A, { dump: 'old' }))
+    keep('keys-x.jsonl.part', keyNamed(A, { dump: 'new' }))
+    expect((await restore(` --partial --yes${option}`)).exitCode).toBe(0)
+    expect(restoredAt('a').map((command) => command.split(' ')[3])).toEqual(order)
   })
 
   it.each([['keys-x.jsonl', ''], ['keys-x.jsonl.part', '\n[]\n']])('refuses a damaged file: %s', async (name, end) => {

@@ -18,6 +18,7 @@ type Line =
   | readonly ['copied', ...keysAndMarks: string[]]
   | readonly ['lock', OldSetting]
   | readonly ['library', mark: string]
+  | readonly ['source', history: string]
   | readonly ['open']
   | readonly ['switched']
   | readonly ['emptied', boolean]
@@ -44,6 +45,8 @@ export class CopyRecord {
   isSwitched = false
   /** The import has stopped because the source had lost most of its keys. Whoever resumes it has read that. */
   hasReportedEmptied = false
+  /** Names the process that the copies were last compared with. */
+  sourceHistory: string | undefined
   private readonly copies = new Map<Bytes, string>()
   private expiringCount = 0
   private entryCount = 0
@@ -102,6 +105,11 @@ export class CopyRecord {
     this.append(['library', libraryMark])
   }
 
+  follows(history: string): void {
+    this.sourceHistory = history
+    this.append(['source', history])
+  }
+
   /** On disk when this returns, which must be before the setting is changed. */
   locking(setting: OldSetting): void {
     this.oldSettings.push(setting)
@@ -146,6 +154,7 @@ export class CopyRecord {
     }
     if (line[0] === 'lock') this.oldSettings.push(line[1])
     else if (line[0] === 'library') this.libraries.add(line[1])
+    else if (line[0] === 'source') this.sourceHistory = line[1]
     else if (line[0] === 'open') [this.oldSettings, this.isSwitched] = [[], false]
     else if (line[0] === 'switched') this.isSwitched = true
     else if (line[0] === 'emptied') this.hasReportedEmptied = line[1]
@@ -168,6 +177,7 @@ export class CopyRecord {
     this.entryCount = 0
     for (const setting of this.oldSettings) this.append(['lock', setting])
     for (const mark of this.libraries) this.append(['library', mark])
+    if (this.sourceHistory !== undefined) this.append(['source', this.sourceHistory])
     if (this.isSwitched) this.append(['switched'])
     if (this.hasReportedEmptied) this.append(['emptied', true])
     const parts: string[] = []

@@ -10,6 +10,7 @@ import type { ComingKeys } from '../../verify/expectation.ts'
 import { warnOfSource } from '../describe-source.ts'
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
+import { saveDifferingCopies } from './differing-copies.ts'
 import { FollowMeter } from './follow-meter.ts'
 import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
@@ -232,6 +233,7 @@ export class LiveImport {
     await this.cluster.hasChanged()
     await context.verification?.watchServer(source.node)
     await this.refuseEmptied()
+    await saveDifferingCopies({ source, cluster: this.cluster, record: this.record, context })
     await this.libraries.follow(source.node, 'always')
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })

@@ -5,6 +5,7 @@ import { sealsAt, takeBackCopies, type CopyOutcome } from '../../safe-deletion.t
 import { restoreOverwritten } from '../restore-overwritten.ts'
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
+import { saveDifferingCopies } from './differing-copies.ts'
 import type { SourceAccess } from './find-source.ts'
 import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
@@ -38,6 +39,7 @@ export class TakeBack {
     try {
       const cluster = await ClusterSide.of(context)
       await new LiveCopier({ source, cluster, record, context, replace: false }).settleUnsure()
+      await saveDifferingCopies({ source, cluster, record, context })
       const stayed: Bytes[] = []
       const keys = [...record.keys()]
       for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))

@@ -1,0 +1,49 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import type { ClusterView } from '../cluster-view.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
+import { keyText } from '../transcript/key-text.ts'
+import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
+
+/** Rules that servers of different versions list differently for the same user. */
+const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|&\*|alldbs|resetdbs)$/
+
+/**
+ * Compares the users of the nodes that join with the cluster's, and those of a replica that takes over with its primary's.
+ * @returns warnings
+ * @throws ConnectFailure
+ */
+export async function preflightUsers({ steps, nodes }: OperationPlan, view: ClusterView, access: TribAccess): Promise<string[]> {
+  const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
+  const newcomers = await connectAll(nodes.filter(({ nodeId }) => !members.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
+  try {
+    const warnings = await differentUsers(view.loaded[0]!.node, newcomers)
+    for (const step of steps) {
+      const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId)] : []
+      if (replica !== undefined && primary !== undefined) warnings.push(...(await differentUsers(primary, [replica])))
+    }
+    return warnings
+  } finally {
+    for (const node of newcomers) node.close()
+  }
+}
+
+/** A warning for each node whose users are not those of `model`. None where this user may not list them. @throws ConnectFailure */
+export async function differentUsers(model: TribNode, nodes: readonly TribNode[]): Promise<string[]> {
+  const wanted = nodes.length === 0 ? undefined : await usersOf(model)
+  if (wanted === undefined) return []
+  const found = await Promise.all(nodes.map(usersOf))
+  return nodes.flatMap((node, i) => {
+    const own = found[i] ?? wanted
+    const names = [...new Set([...wanted.keys(), ...own.keys()])].filter((name) => own.get(name) !== wanted.get(name))
+    return names.length === 0 ? [] : [`These ACL users differ between ${node.name} and ${model.name}: ${names.map(keyText).join(', ')}. Nodes don't share users, so clients may be refused there, or get more rights.`]
+  })
+}
+
+async function usersOf(node: TribNode): Promise<Map<Bytes, string> | undefined> {
+  const lines = replyItems(await node.send(['ACL', 'LIST']))
+  return lines && new Map(lines.map((line) => {
+    const [, name = '', ...rules] = (replyBytes(line) ?? '').split(' ')
+    return [name, rules.filter((rule) => !BY_VERSION.test(rule)).sort().join(' ')]
+  }))
+}

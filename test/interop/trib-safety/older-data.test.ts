@@ -1,0 +1,74 @@
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startNode, type TestNode } from '../../support/redis-nodes.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { sizesOf } from './filled-cluster.ts'
+import { fill, withServer } from './import-lab.ts'
+import { expectSuccess } from './move-lab.ts'
+
+const WHAT = 'sources and backups that lack data'
+const NAMES = Array.from({ length: 100 }, (_, i) => `{b}${i}`)
+const folderOf = async (node: TestNode): Promise<string> => ((await node.call('config', 'get', 'dir')) as string[])[1]!
+
+describe.skipIf(isKindMissing('redis-7.4', WHAT))('a live import whose source comes back with older values', () => {
+  it.each(['it follows', 'it has switched over'])('saves the newer ones, when %s', async (when) => {
+    const { cluster, server, live } = await withServer()
+    await fill(server, NAMES, 'old')
+    await server.call('save')
+    copyFileSync(join(await folderOf(server), 'dump.rdb'), join(cluster.journalFolder, 'old.rdb'))
+    await fill(server, NAMES.slice(40), 'new')
+    const running = live(...(when === 'it follows' ? [] : ['--yes']))
+    await (when === 'it follows' ? running.says('now follows') : running.end())
+    await server.stop('SIGKILL')
+    const again = await startNode('redis-7.4', server.port, ['--dir', cluster.journalFolder, '--dbfilename', 'old.rdb', '--save', ''])
+    onTestFinished(() => again.stop())
+    running.answer('yes')
+    await running.end()
+    const output = when === 'it follows' ? running.output : (await cluster.trib('rollback', running.operation!)).stdout
+    expect(output).toMatch(/for 60 of its keys.*Not fully verified/s)
+    expectSuccess(await cluster.trib(...(/To bring them back: slotscope trib (.*)/.exec(output)![1]!.split(' ')), '--yes'))
+    expect(await cluster.nodes[0]!.text('get', NAMES[99]!)).toBe('new')
+  })
+})
+
+describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
+  it('refuses a backup that has lost a file or a part of one', async () => {
+    const { cluster } = await withServer()
+    const [node, whole] = [cluster.nodes[0]!, join(cluster.journalFolder, 'whole')]
+    await fill(node, NAMES, 'value')
+    expectSuccess(await cluster.trib('backup', cluster.address(0), whole))
+    await node.call('flushall')
+    const name = readdirSync(whole).find((one) => one.includes(cluster.ids[0]!))!
+    const harms = {
+      'it has files of 2 of its 3 primaries': (folder: string) => rmSync(join(folder, name)),
+      'nodes.json is missing': (folder: string) => rmSync(join(folder, 'nodes.json')),
+      'has 70 of its 100 keys': (folder: string) => writeFileSync(join(folder, name), readFileSync(join(whole, name), 'utf8').split('\n').slice(0, 70).join('\n')),
+    }
+    for (const [i, [lack, harm]] of Object.entries(harms).entries()) {
+      cpSync(whole, `${whole}${i}`, { recursive: true })
+      harm(`${whole}${i}`)
+      expect(await cluster.trib('restore', cluster.address(0), `${whole}${i}`)).toMatchObject({ code: 1, stderr: expect.stringContaining(lack) as string })
+    }
+    expectSuccess(await cluster.trib('restore', cluster.address(0), `${whole}2`, '--partial'))
+    expect(await sizesOf(node)).toEqual([70])
+  })
+
+  it('refuses two snapshots of one server, and the base file of an appendonlydir', async () => {
+    const { cluster, server } = await withServer()
+    const folder = join(cluster.journalFolder, 'snapshots')
+    mkdirSync(folder)
+    for (const value of ['old', 'new']) {
+      await fill(server, NAMES, value)
+      await server.call('save')
+      copyFileSync(join(await folderOf(server), 'dump.rdb'), join(folder, `${value}.rdb`))
+    }
+    await server.call('config', 'set', 'appendonly', 'yes', 'appendfsync', 'always')
+    await until('it is rewritten', async () => /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await server.text('info', 'persistence')))
+    await server.call('set', 'later', 'value')
+    const runs = [await cluster.trib('restore', cluster.address(0), folder), await cluster.trib('restore', cluster.address(0), join(await folderOf(server), 'appendonlydir'))]
+    expect(runs.map(({ code, stderr }) => [code, stderr])).toEqual([[1, expect.stringContaining('new.rdb and old.rdb have different values')], [1, expect.stringContaining('has newer writes')]])
+    expect(await sizesOf(...cluster.nodes)).toEqual([0, 0, 0])
+  })
+})
