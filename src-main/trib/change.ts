@@ -231,6 +231,7 @@ async function refuseUsedNewcomers({ steps, nodes }: OperationPlan, view: Cluste
 }
 
 function refuseStale(plan: OperationPlan, view: ClusterView): void {
+  if (plan.kind !== 'create' && !plan.nodes.some(({ nodeId }) => view.loaded.some(({ myself }) => myself.nodeId === nodeId))) throw new TribRefusal('BAD_PLAN', [`[ERR] This plan is for another cluster than that of ${view.loaded[0]!.node.name}.`])
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'meet' ? step.newcomerIds : [])))
   for (const step of plan.steps) {
     if (step.do !== 'move-slots') continue

@@ -1,33 +1,73 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import { formatAddress } from '../explorer/address.ts'
 import type { ConnectFailureReason } from '../explorer/connect-failure.ts'
-import type { ClusterView, MissingNode } from './cluster-view.ts'
+import { loadDespiteGossip, type ClusterView, type MissingNode } from './cluster-view.ts'
+import type { OperationContext } from './operation/operation-context.ts'
 import { TribRefusal } from './refusal.ts'
+import type { NodeView } from './trib-node.ts'
+import { reachable } from './verify/holders.ts'
 
 /** A server that turns us away is running. */
-const ANSWERS: readonly ConnectFailureReason[] = ['no-auth', 'wrong-password', 'no-permission']
+const ANSWERS: readonly ConnectFailureReason[] = ['no-auth', 'wrong-password', 'no-permission', 'refused']
+/** A node that takes longer to answer still counts as lost. */
+const ANSWER_MS = 1500
+/** A link shows as connected during each attempt to connect, which a node makes ten times a second. */
+const LOOKS = 5
+const LOOK_MS = 30
+
+type Nodes = Pick<ClusterView, 'loaded' | 'missing'>
 
 /** The primaries that we can't ask, and that may have keys: they serve slots, or a slot is on its way to them. */
-export function missingPrimaries(view: ClusterView): MissingNode[] {
+export function missingPrimaries(view: Nodes): MissingNode[] {
   const targetIds = new Set(view.loaded.flatMap(({ myself }) => (myself.role === 'primary' ? myself.migrating.map(({ toNodeId }) => toNodeId) : [])))
   return view.missing.filter(({ line }) => line.role === 'primary' && (line.slotRanges.length > 0 || targetIds.has(line.nodeId)))
 }
 
 /** Whether a node that we can't ask is still there for the cluster and its clients. */
-function isStillServing(view: ClusterView, { line: { nodeId }, failure }: MissingNode): boolean {
+async function isStillServing(view: Nodes, { line: { nodeId }, failure }: MissingNode): Promise<boolean> {
   if (failure !== undefined && ANSWERS.includes(failure.reason)) return true
-  return view.loaded.some(({ lines }) => lines.some((line) => line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail') && !line.flags.has('fail?')))
+  const isLinked = ({ lines }: NodeView): boolean => lines.some((line) => line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail') && !line.flags.has('fail?'))
+  let witnesses = view.loaded.filter(isLinked)
+  for (let look = 0; look < LOOKS && witnesses.length > 0; look++) {
+    await delay(LOOK_MS)
+    const views = await Promise.all(witnesses.map(({ node }) => node.view()))
+    witnesses = witnesses.filter((_, i) => isLinked(views[i]!))
+  }
+  return witnesses.length > 0
 }
 
 /**
  * Call it before another node gets the slots of these. They would then drop their keys.
- * @throws TribRefusal NOT_REPAIRED if one is not gone
+ * @throws TribRefusal NOT_REPAIRED if one is not gone; ConnectFailure
  */
-export function refuseServingPrimaries(view: ClusterView, missing: readonly MissingNode[]): void {
-  const serving = missing.find((one) => isStillServing(view, one))
+export async function refuseServingPrimaries(view: Nodes, missing: readonly MissingNode[]): Promise<void> {
+  const areServing = await Promise.all(missing.map((one) => isStillServing(view, one)))
+  const serving = missing[areServing.indexOf(true)]
   if (serving === undefined) return
   throw new TribRefusal('NOT_REPAIRED', [
     `*** trib cannot use master ${formatAddress(serving.line.address)}, but the cluster has not lost it. It would drop its keys if another node took its place.`,
     ...(serving.failure === undefined ? [] : [`    ${serving.failure.message}`]),
     '    Give trib access to it. If it hangs, run fix again after the node timeout.',
   ])
+}
+
+/**
+ * A repair knows only the nodes that answered when it was planned, which may be long ago. Call this right before it begins.
+ * @throws TribRefusal NOT_REPAIRED if a primary that it takes for lost is back; ConnectFailure
+ */
+export async function refuseReturnedPrimaries({ nodes, access }: Pick<OperationContext, 'nodes' | 'access'>): Promise<void> {
+  const plannedIds = nodes.members.map(({ nodeId }) => nodeId)
+  const loaded = await reachable(nodes, nodes.primaryIds)
+  const unplanned = new Map(loaded.flatMap(({ lines }) => lines).filter(({ nodeId }) => !plannedIds.includes(nodeId)).map((line) => [line.nodeId, line]))
+  const view = { loaded, missing: [...unplanned.values()].map((line) => ({ line, failure: undefined })) }
+  for (const missing of missingPrimaries(view)) {
+    const asked = loadDespiteGossip(missing.line, loaded[0]!.node.address, access).then((one) => {
+      if (!('node' in one)) return isStillServing(view, one)
+      one.node.close()
+      // One that is cut off from the others answers, too.
+      return one.lines.some(({ nodeId, flags }) => plannedIds.includes(nodeId) && !flags.has('fail') && !flags.has('fail?'))
+    })
+    if (!(await Promise.race([asked, delay(ANSWER_MS, false, { ref: false })]))) continue
+    throw new TribRefusal('NOT_REPAIRED', [`*** Master ${formatAddress(missing.line.address)} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`])
+  }
 }

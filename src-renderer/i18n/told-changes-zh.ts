@@ -53,6 +53,8 @@ const WAYS: readonly Rule[] = [
 ]
 
 const WARNINGS: readonly Rule[] = [
+  [/^(\S+) has other code for function library (.+) than (\S+) gets\.$/, (node, name, target) => `${node} 上函数库 ${name} 的代码与 ${target} 将得到的不同。`],
+  [/^These ACL users of (\S+) are not as they were before its restart: (.+)\.$/, (node, names) => `${node} 上的这些 ACL 用户与重启前不同：${names}。`],
   [/^These ACL users differ between (\S+) and (\S+): (.+)\. Nodes don't share users.*$/, (node, other, names) => `${node} 与 ${other} 上的这些 ACL 用户不同：${names}。节点之间不共享用户，客户端在该节点上可能被拒绝，也可能获得更多权限。`],
   [/^The cluster has other values than (\S+) for (\d+) of its keys\..* To bring them back: (.+)$/, (source, count, command) => `集群中有 ${count} 个键的值与 ${source} 不同。这些值可能更新，因此已保存。恢复命令：${command}`],
   [/^(\S+) may have lost writes in a restart or a failover\.$/, (source) => `${source} 可能在重启或故障转移中丢失了写入。`],
@@ -112,6 +114,7 @@ const REPAIRS: readonly Rule[] = [
   [/^Master (\S+) is gone; its replica (\S+) has its keys$/, (primary, replica) => `主节点 ${primary} 已消失，它的副本 ${replica} 有它的键。`],
   [/^Master (\S+) is gone; its replica (\S+) has none of its keys$/, (primary, replica) => `主节点 ${primary} 已消失，它的副本 ${replica} 没有它的任何键。`],
   [/^If a key is at two nodes with different values, the value that moves.*$/, '如果同一个键在两个节点上的值不同，迁入的值会覆盖另一个值，被覆盖的值会先保存（--replace）。'],
+  [/^all writes since the replica lost its link are lost.*$/, '副本断开连接之后的所有写入都会丢失，即使主节点恢复也一样。'],
   [/^all keys of that master are lost, even if it returns\.$/, '该主节点的所有键都会丢失，即使它恢复也一样。'],
   [/^If a lost node held keys of them, they are not in the cluster any more\.$/, '如果丢失的节点上有它们的键，这些键已不在集群中。'],
   [/^None for the keys(?: that are there\.|: they stay.*)$/, '现有的键不受影响。'],
@@ -125,6 +128,10 @@ const REPAIRS: readonly Rule[] = [
 ]
 
 const REFUSALS: readonly Rule[] = [
+  [/^Master (\S+) is back, and this repair was planned without it\..*$/, (node) => `主节点 ${node} 已恢复，而此修复在规划时没有考虑它。请在其他节点发现它之后再次修复。`],
+  [/^Master (\S+) is gone, and its replica (\S+) ha[sd] (?:had no|lost its) link.*$/, (primary, replica) => `主节点 ${primary} 已消失，而它的副本 ${replica} 在此之前就已断开连接。如果由该副本接管，主节点恢复后会丢弃之后的写入。`],
+  [/^Node (\S+) is no longer at (\S+), where (\S+) answers now\.$/, (nodeId, address, otherId) => `节点 ${nodeId} 已不在 ${address}，现在该地址上是 ${otherId}。`],
+  [/^(\S+) reaches another server at (\S+) than this machine does\. A copy.*$/, (source, node) => `${source} 通过 ${node} 访问到的服务器与本机不同。可能有一个键的副本被发送到了那里。`],
   [/^trib cannot use master (\S+), but the cluster has not lost it\..*$/, (node) => `trib 无法使用主节点 ${node}，但集群仍能联系到它。如果由其他节点取代，它会丢弃自己的键。`],
   [/^Give trib access to it\. If it hangs.*$/, '请让 trib 能够访问它。如果它没有响应，请在节点超时之后再次修复。'],
   [/^(.+) and (.+) have different values of (.+)\. Nothing was restored\.$/, (one, other, key) => `${one} 和 ${other} 中 ${key} 的值不同。未恢复任何内容。`],

@@ -1,9 +1,9 @@
-import { carryOutSaved, TribRefusal } from '../api.ts'
-import { parseTribArguments, seedOperand, subcommandFirst, type TribArguments, unknownWord, unusedUserAdvice, UsageError } from './arguments.ts'
+import { TribRefusal } from '../api.ts'
+import { parseTribArguments, subcommandFirst, type TribArguments, unknownWord, unusedUserAdvice, UsageError } from './arguments.ts'
 import type { TribConsole } from './console.ts'
 import { helpLines, SUBCOMMAND_WORDS, subcommandHelpLines } from './help.ts'
 import { SOURCE_SECRETS } from './options.ts'
-import { loadPlan } from './plan-file.ts'
+import { runSavedPlan } from './saved-plan.ts'
 import { TribSession } from './session.ts'
 import { SUBCOMMANDS } from './subcommands.ts'
 
@@ -34,9 +34,7 @@ async function run(argv: readonly string[], console: TribConsole): Promise<numbe
   const session = new TribSession(args, console)
   try {
     const planFile = args.options.get('plan')
-    if (planFile === undefined) return await subcommand.run(session)
-    await carryOutSaved(loadPlan(planFile), session.changeRequest(seedOperand(args)))
-    return 0
+    return await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
   } catch (error) {
     throw withUserAdvice(withSourceAdvice(error, session), session)
   } finally {

@@ -1,7 +1,7 @@
 import { asciiTrim } from '../../engine/ascii.ts'
 import { shellLine } from '../shell-line.ts'
 import { linesOf } from '../transcript/lines.ts'
-import type { ChangeRequest, RestartNode, TribAccess, TribEvent, TribListener } from '../api.ts'
+import type { ChangeRequest, OperationPlan, RestartNode, TribAccess, TribEvent, TribListener } from '../api.ts'
 import { NetworkPath } from '../../explorer/connect/network-path.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { TribConsole } from './console.ts'
@@ -16,6 +16,7 @@ export class TribSession {
   readonly questions: Pick<TribConsole, 'ask'>
   private readonly console: TribConsole
   private readonly abort = new AbortController()
+  private planCount = 0
   private stopListening: () => void = () => undefined
 
   constructor(args: TribArguments, console: TribConsole) {
@@ -112,7 +113,7 @@ export class TribSession {
       command: shellLine(plainWords(this.args)),
       isDryRun: this.has('dry-run'),
       confirm: this.isInteractive ? async (question) => asciiTrim(await this.questions.ask(question)) === 'yes' : undefined,
-      savePlan: planFile === undefined ? undefined : (plan) => savePlan(planFile, plan),
+      savePlan: planFile === undefined ? undefined : (plan) => this.saveFirstPlan(planFile, plan),
     }
   }
 
@@ -124,6 +125,12 @@ export class TribSession {
 
   close(): void {
     this.stopListening()
+  }
+
+  /** fix makes a plan for each repair, and each relies on those before it. */
+  private saveFirstPlan(path: string, plan: OperationPlan): void {
+    if (++this.planCount === 1) savePlan(path, plan)
+    else if (this.planCount === 2) this.onEvent({ kind: 'warning', text: `${path} has only the first repair. Run fix again after it.` })
   }
 }
 

@@ -21,7 +21,8 @@ export async function clockDifferenceMs(source: TribNode, target: TribNode): Pro
   return Math.abs(best.differenceMs) <= best.tookMs + 1 ? 0 : Math.round(best.differenceMs)
 }
 
-function unixTimeMs(reply: RespValue): number | undefined {
+/** Of a reply to TIME. */
+export function unixTimeMs(reply: RespValue): number | undefined {
   const [seconds, micros] = (replyItems(reply) ?? []).map((item) => Number(replyBytes(item)))
   return seconds === undefined || micros === undefined ? undefined : seconds * 1000 + micros / 1000
 }

@@ -75,6 +75,10 @@ export class NodePool {
     const { host, port } = this.planOf(nodeId)
     try {
       const node = await TribNode.connect({ host, port }, this.access)
+      await refuseOtherNode(node, nodeId).catch((error: unknown) => {
+        node.close()
+        throw error
+      })
       node.tellSent(this.onSent)
       if (this.mark !== undefined) await markConnection(node, this.mark)
       return node
@@ -82,4 +86,11 @@ export class NodePool {
       throw asRefusal(error)
     }
   }
+}
+
+/** Nodes may come back at each other's addresses. One that is alone has lost its nodes.conf, which the steps explain better. */
+async function refuseOtherNode(node: TribNode, nodeId: string): Promise<void> {
+  const reply = await node.send(['CLUSTER', 'MYID'])
+  if (reply.type !== 'bulk' || reply.bytes === nodeId || (await node.view()).lines.length === 1) return
+  throw new TribRefusal('UNREACHABLE', [`[ERR] Node ${nodeId} is no longer at ${node.name}, where ${reply.bytes} answers now.`, '      Plan again. slotscope trib fix closes slots that were left open.'])
 }

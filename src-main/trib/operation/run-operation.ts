@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { KeyOwners } from '../backup/key-owners.ts'
 import type { TribEvent, TribListener } from '../event.ts'
+import { refuseReturnedPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { stepWords } from '../plan/step-words.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
@@ -58,6 +59,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
   const settings = request.settings ?? DEFAULT_MOVE_SETTINGS
   const operationId = newOperationId(plan.kind)
   await withCluster(plan, operationId, settings, request, async (context) => {
+    if (plan.kind === 'fix') await refuseReturnedPrimaries(context)
     // Its warnings were shown with the plan.
     const { keyByKey } = await preflightOperation(plan, 'forward', context)
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(plan, 'forward'), context)
@@ -142,6 +144,7 @@ export async function dropCopiesOf(operationId: string, steps: readonly number[]
 
 /** A refusal of moves stops the next of them and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */
 async function preflightResume(past: JournalState, context: OperationContext): Promise<Pick<OperationContext, 'keyByKey' | 'moveRefusal'>> {
+  if (past.header.plan.kind === 'fix') await refuseReturnedPrimaries(context)
   await preflightIncoming(past.header.plan.steps.filter((_, index) => !past.done.has(index)), () => KeyOwners.of(context), context)
   try {
     const { keyByKey, warnings } = await preflightOperation(past.header.plan, 'forward', context, past)

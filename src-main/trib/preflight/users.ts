@@ -5,8 +5,11 @@ import type { OperationPlan } from '../plan/operation-plan.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 
+/** Their rules, by name. */
+export type Users = ReadonlyMap<Bytes, string>
+
 /** Rules that servers of different versions list differently for the same user. */
-const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|&\*|alldbs|resetdbs)$/
+const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|alldbs)$/
 
 /**
  * Compares the users of the nodes that join with the cluster's, and those of a replica that takes over with its primary's.
@@ -34,16 +37,22 @@ export async function differentUsers(model: TribNode, nodes: readonly TribNode[]
   if (wanted === undefined) return []
   const found = await Promise.all(nodes.map(usersOf))
   return nodes.flatMap((node, i) => {
-    const own = found[i] ?? wanted
-    const names = [...new Set([...wanted.keys(), ...own.keys()])].filter((name) => own.get(name) !== wanted.get(name))
+    const names = changedUsers(wanted, found[i] ?? wanted)
     return names.length === 0 ? [] : [`These ACL users differ between ${node.name} and ${model.name}: ${names.map(keyText).join(', ')}. Nodes don't share users, so clients may be refused there, or get more rights.`]
   })
 }
 
-async function usersOf(node: TribNode): Promise<Map<Bytes, string> | undefined> {
+export function changedUsers(before: Users, after: Users): Bytes[] {
+  return [...new Set([...before.keys(), ...after.keys()])].filter((name) => before.get(name) !== after.get(name))
+}
+
+/** Undefined if this user may not list them. @throws ConnectFailure */
+export async function usersOf(node: TribNode): Promise<Users | undefined> {
   const lines = replyItems(await node.send(['ACL', 'LIST']))
   return lines && new Map(lines.map((line) => {
     const [, name = '', ...rules] = (replyBytes(line) ?? '').split(' ')
-    return [name, rules.filter((rule) => !BY_VERSION.test(rule)).sort().join(' ')]
+    // A later rule overrides an earlier one, so only passwords have no order.
+    const passwords = rules.filter((rule) => rule.startsWith('#')).sort()
+    return [name, [...passwords, ...rules.filter((rule) => !rule.startsWith('#') && !BY_VERSION.test(rule))].join(' ')]
   }))
 }

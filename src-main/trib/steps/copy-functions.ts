@@ -1,9 +1,11 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { TribListener } from '../event.ts'
 import { librariesOf, loadLibrary, notIn } from '../function-libraries.ts'
 import type { NodePool } from '../operation/node-pool.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { CopyFunctionsStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /**
@@ -14,7 +16,7 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
   async perform(step, { nodes, onEvent }) {
     const target = await nodes.get(step.targetId)
     onEvent({ kind: 'step', text: 'Getting functions from cluster' })
-    const wanted = await clusterLibraries(step, nodes)
+    const wanted = await clusterLibraries(step, nodes, onEvent)
     if ('unsupported' in wanted) {
       onEvent({ kind: 'step', text: `Failed retrieving Functions from the cluster, skip this step as Redis version do not support function command (error = '${wanted.unsupported}')` })
       return
@@ -42,15 +44,21 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
   },
 }
 
-/** In the midst of an upgrade the first primary may be older than functions, while others have some. */
-async function clusterLibraries({ sourceId, targetId }: CopyFunctionsStep, nodes: NodePool): ReturnType<typeof librariesOf> {
+/**
+ * Those of all primaries, because any of them may give slots to the new one. In the midst of an upgrade some are older than functions.
+ * @param onEvent is told of libraries whose code differs
+ */
+async function clusterLibraries({ sourceId, targetId }: CopyFunctionsStep, nodes: NodePool, onEvent: TribListener = () => undefined): ReturnType<typeof librariesOf> {
   const first = await librariesOf(await nodes.get(sourceId))
-  if (!('unsupported' in first)) return first
+  const all = new Map('unsupported' in first ? [] : first)
   for (const nodeId of nodes.primaryIds.filter((other) => other !== sourceId && other !== targetId)) {
-    const libraries = await librariesOf(await nodes.get(nodeId))
-    if (!('unsupported' in libraries) && libraries.size > 0) return libraries
+    const own = await librariesOf(await nodes.get(nodeId))
+    for (const [name, code] of 'unsupported' in own ? [] : own) {
+      if (!all.has(name)) all.set(name, code)
+      else if (all.get(name) !== code) onEvent({ kind: 'warning', text: `${nodes.nameOf(nodeId)} has other code for function library ${keyText(name)} than ${nodes.nameOf(targetId)} gets.` })
+    }
   }
-  return first
+  return all.size === 0 ? first : all
 }
 
 async function load(node: TribNode, name: Bytes, code: Bytes): Promise<void> {

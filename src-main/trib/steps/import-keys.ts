@@ -10,6 +10,7 @@ import { BigImportKeys } from '../import/big-import-keys.ts'
 import { BringBack } from '../import/bring-back.ts'
 import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
+import { refuseMisdirection } from '../import/refuse-misdirection.ts'
 import { restoreOverwritten } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
@@ -90,6 +91,8 @@ class ImportRun {
   private readonly movedBefore: Bytes[] = []
   /** Keys for which an earlier process did not learn whether they had arrived. */
   private readonly unsure = new Set<Bytes>()
+  /** Nodes that the source has been shown to reach. */
+  private readonly reachedIds = new Set<string>()
 
   constructor(source: TribNode, step: ImportKeysStep, context: StepContext, owners: SlotOwners, moved: MovedKeys | undefined) {
     this.source = source
@@ -188,8 +191,9 @@ class ImportRun {
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
   private async migrate(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<void> {
     const { nodes, access: { credentials }, settings } = this.context
-    const commands = keys.map((key, i) => migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key), credentials }))
     this.moved?.sent(keys)
+    const probed = await this.probe(keys, targets, timeoutMs)
+    const commands = keys.map((key, i) => migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key) || probed.has(key), credentials }))
     const replies = await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
     const stayed: Bytes[] = []
     const unheardOf: Bytes[] = []
@@ -205,6 +209,22 @@ class ImportRun {
     this.context.meter.keysMoved(keys.length)
     const refused = replies.find((reply) => reply.type === 'error' && isLoginRefused(reply.message))
     if (refused?.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
+  }
+
+  /** Sends a copy of its first key to each node on another host. @returns the keys whose copies are there now */
+  private async probe(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<Set<Bytes>> {
+    const { source, context: { nodes, access: { credentials }, settings } } = this
+    const copied = new Set<Bytes>()
+    for (const [i, ownerId] of targets.entries()) {
+      const [key, target] = [keys[i]!, nodes.planOf(ownerId)]
+      if (target.host === source.address.host || this.reachedIds.has(ownerId)) continue
+      const reply = await source.send(migrateCommand({ target, keys: [key], timeoutMs, copy: true, credentials }), settings.migrateTimeoutMs * 2)
+      await refuseMisdirection(source, await nodes.get(ownerId), key, reply)
+      if (replyBytes(reply) === 'NOKEY') continue
+      this.reachedIds.add(ownerId)
+      if (replyBytes(reply) === 'OK') copied.add(key)
+    }
+    return copied
   }
 
   private replaces(key: Bytes): boolean {

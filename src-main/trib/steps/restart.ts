@@ -5,7 +5,9 @@ import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { RestartStep } from '../plan/step.ts'
+import { changedUsers, usersOf, type Users } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const POLL_MS = 100
@@ -17,9 +19,12 @@ export const restart: StepSpec<RestartStep> = {
   async perform(step, context) {
     const { nodeId } = step
     const node = await context.nodes.get(nodeId).catch(unreachable)
-    if (node !== undefined && (await runIdOf(node)) === step.runId) await askForRestart(step, node, context)
+    const isDue = node !== undefined && (await runIdOf(node)) === step.runId
+    const users = isDue ? await usersOf(node) : undefined
+    if (isDue) await askForRestart(step, node, context)
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
     await context.verification?.refuseMissingKeys()
+    if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, context)
   },
   undo: async () => undefined,
 }
@@ -40,6 +45,16 @@ async function refuseDroppingStrays(node: TribNode, context: StepContext): Promi
   const strayCount = strayCountOf(keys, keys.myself)
   if (strayCount === 0) return
   throw new TribRefusal('NEEDS_FIX', [`[ERR] Node ${node.name} has ${strayCount} key(s) of slots that it does not serve. It may delete them when it starts.`, '      slotscope trib fix brings them to their owners first.'])
+}
+
+/** Users that were set at run time and never saved end with their process. The other nodes still have them. */
+async function refuseLostUsers(node: TribNode, before: Users, { verification }: StepContext): Promise<void> {
+  const after = (await usersOf(node)) ?? before
+  const names = changedUsers(before, after)
+  if (names.length === 0) return
+  const text = `These ACL users of ${node.name} are not as they were before its restart: ${names.map(keyText).join(', ')}.`
+  if (names.every((name) => after.has(name))) return verification?.doubt(text)
+  throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
 }
 
 function refuseFailed({ name }: TribNode, failure: unknown): never {

@@ -8,11 +8,13 @@ import { loadCluster } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { refuseServingPrimaries } from '../lost-primaries.ts'
 import { TribRefusal } from '../refusal.ts'
+import { missedSeconds } from '../replica-age.ts'
 import { replicaHolding } from '../replica-link.ts'
 
 /** How long fix waits for replicas to take over by themselves. An election takes them a few times the node timeout. */
 const ELECTION_MS = 4000
 const RISK = 'writes the master acknowledged in its last moments and had not passed on are lost.'
+const STALE_RISK = 'all writes since the replica lost its link are lost, even if the master returns.'
 const EMPTY_RISK = 'all keys of that master are lost, even if it returns.'
 
 interface PromotionRequest extends ChangeRequest {
@@ -27,9 +29,9 @@ export async function promoteReplicas(view: ClusterView, request: PromotionReque
   if (orphansOf(view).length === 0) return 0
   const later = await afterElection(view, request)
   try {
-    refuseServingPrimaries(later, orphansOf(later))
+    await refuseServingPrimaries(later, orphansOf(later))
     let count = 0
-    for (const { line: dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(dead, replicas, request), request)
+    for (const { line: dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(later, dead, replicas, request), request)
     return count
   } finally {
     later.close()
@@ -42,6 +44,8 @@ interface Orphan extends MissingNode {
 
 interface Successor extends LoadedNode {
   readonly hasNeverSynced: boolean
+  /** It had lost its link before its primary failed. */
+  readonly isStale: boolean
 }
 
 function orphansOf(view: ClusterView): Orphan[] {
@@ -54,16 +58,23 @@ function orphansOf(view: ClusterView): Orphan[] {
 }
 
 /**
- * The replica that has come furthest. To promote one that has never synced gives the shard's keys up, as covering its slots would.
+ * The replica that has come furthest. To promote one that has never synced, or had lost its link earlier, gives keys up, as covering its slots would.
  * @throws TribRefusal NOT_REPAIRED unless the user has allowed that
  */
-async function bestSuccessor(dead: ClusterNodeLine, replicas: readonly LoadedNode[], { withUnreachable }: PromotionRequest): Promise<Successor> {
+async function bestSuccessor(view: ClusterView, dead: ClusterNodeLine, replicas: readonly LoadedNode[], { withUnreachable }: PromotionRequest): Promise<Successor> {
   const rated = await Promise.all(replicas.map(async (replica) => {
     const offset = replicationFactsIn(await infoOf(replica.node, 'replication'))?.offset ?? 0
     return { ...replica, offset, hasNeverSynced: (await replicaHolding(replica.node)) === 'never-synced' }
   }))
   const best = rated.sort((a, b) => Number(a.hasNeverSynced) - Number(b.hasNeverSynced) || b.offset - a.offset)[0]!
-  if (!best.hasNeverSynced || withUnreachable === true) return best
+  const missedS = best.hasNeverSynced ? 0 : await missedSeconds(best.node, dead.nodeId, view.loaded.map(({ node }) => node))
+  if ((!best.hasNeverSynced && missedS === 0) || withUnreachable === true) return { ...best, isStale: missedS > 0 }
+  if (missedS > 0) {
+    throw new TribRefusal('NOT_REPAIRED', [
+      `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} ${missedS === Infinity ? 'has had no link since its own start' : `had lost its link at least ${missedS} s earlier`}. If it took over, the master would drop its later writes when it returns.`,
+      '    Bring the master back. To give these writes up instead, use the --fix-with-unreachable-masters option.',
+    ])
+  }
   throw new TribRefusal('NOT_REPAIRED', [
     `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} has never synced with it. If it took over, the master would drop its keys when it returns.`,
     '    Bring the master back. To give its keys up instead, use the --fix-with-unreachable-masters option.',
@@ -80,13 +91,13 @@ async function afterElection(view: ClusterView, request: ChangeRequest): Promise
   }
 }
 
-async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced }: Successor, request: ChangeRequest): Promise<number> {
+async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced, isStale }: Successor, request: ChangeRequest): Promise<number> {
   const voters = view.loaded.filter((one) => one.myself.role !== 'replica' && one.myself.slotRanges.length > 0).length
   const lost = view.missing.filter(({ line }) => line.role === 'primary' && line.slotRanges.length > 0).length
   const mode = voters > lost ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
   const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
-  const risk = hasNeverSynced ? EMPTY_RISK : RISK
+  const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : RISK
   onEvent({ kind: 'repair', why: found, risk })
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })

@@ -129,7 +129,7 @@ class FixRun {
     reportCheck(view, { onEvent: this.request.onEvent, withoutCoverage: true })
     const { slots } = openSlotFindings(view)
     if (slots.length === 0) return
-    this.refuseUnreachable(view, 'open slots')
+    await this.refuseUnreachable(view, 'open slots')
     await this.coverBefore(view, new Set(slots))
     const facts = await readRepairFacts(view, slots, this.request)
     for (const slot of slots) await this.apply(view, [withDoubts(planOpenSlot(slot, facts.bySlot.get(slot)!), facts)])
@@ -155,7 +155,7 @@ class FixRun {
   private async cover(view: ClusterView, slots: readonly number[]): Promise<void> {
     const { onEvent } = this.request
     onEvent({ kind: 'finding', code: 'UNCOVERED_SLOTS', level: 'error', sentence: 'Not all 16384 slots are covered by nodes.', details: [] })
-    this.refuseUnreachable(view, 'slots coverage')
+    await this.refuseUnreachable(view, 'slots coverage')
     onEvent({ kind: 'step', text: 'Fixing slots coverage...' })
     const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, rangeCount(myself.slotRanges)]))
     const facts = await readRepairFacts(view, slots, this.request)
@@ -268,9 +268,9 @@ class FixRun {
     }
   }
 
-  private refuseUnreachable(view: ClusterView, what: string): void {
+  private async refuseUnreachable(view: ClusterView, what: string): Promise<void> {
     const lost = missingPrimaries(view)
-    refuseServingPrimaries(view, lost)
+    await refuseServingPrimaries(view, lost)
     if (lost.length === 0 || this.request.withUnreachable === true) return
     throw new TribRefusal('NOT_REPAIRED', [
       `*** Fixing ${what} with ${lost.length} unreachable masters is dangerous: slots about masters that are not reachable would count as not covered and be given to the reachable nodes.`,

@@ -1,14 +1,24 @@
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { setTimeout as delay } from 'node:timers/promises'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
+import { ImportProcess } from '../live-import/import-process.ts'
+import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
 import { fill } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `{b}${i}`)
 const SLOT = keySlot('b')
+
+async function startAgain({ folder }: TestNode, port: number): Promise<TestNode> {
+  const node = await startNode('redis-7.4', port, CLUSTER_ARGUMENTS, folder)
+  onTestFinished(() => node.stop())
+  return node
+}
 
 describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot use'))('a node that is out of reach', () => {
   it.each([['requirepass', 'other'], ['maxclients', '1']])('stays the primary while only trib is kept out by %s', async (name, value) => {
@@ -18,6 +28,58 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     await source.call('config', 'set', name, value)
     const { code, stderr } = await cluster.trib('fix', cluster.address(1), '--yes', '--fix-with-unreachable-masters')
     expect([code, stderr, await slotsAt(source), await slotsAt(cluster.nodes[3]!)]).toEqual([1, expect.stringContaining('the cluster has not lost it'), '0-5460', ''])
+  })
+
+  it('keeps its keys if it comes back while fix waits for a yes', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    await fill(source, NAMES, 'value')
+    await source.call('save')
+    await source.crash()
+    const fixing = new ImportProcess(['fix', cluster.address(1), '--fix-with-unreachable-masters'], cluster.journalFolder)
+    await fixing.says("type 'yes'")
+    const again = await startAgain(source, source.port)
+    fixing.answer('yes')
+    expect([await fixing.end(), fixing.output, await sizesOf(again)]).toEqual([1, expect.stringContaining('is back'), [100]])
+  })
+
+  it('is not replaced by a replica that had lost its link earlier, unless that is wanted', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 1, ['--cluster-replica-no-failover', 'yes'])
+    const replica = cluster.nodes[3]!
+    await fill(source, NAMES, 'value')
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+    await replica.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
+    await source.call('client', 'kill', 'type', 'replica')
+    await delay(8000)
+    await source.crash()
+    const refused = await cluster.trib('fix', cluster.address(1), '--yes')
+    expect([refused.code, refused.stderr, await slotsAt(replica)]).toEqual([1, expect.stringContaining('had lost its link at least'), ''])
+    const { stdout } = await cluster.trib('fix', cluster.address(1), '--yes', '--fix-with-unreachable-masters')
+    expect([stdout, await slotsAt(replica)]).toEqual([expect.stringContaining('all writes since the replica lost its link'), '0-5460'])
+  })
+
+  it('is not mistaken for the node that has its address now', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    const [plan, second, third] = [join(cluster.journalFolder, 'plan.json'), cluster.nodes[1]!, cluster.nodes[2]!]
+    await fill(source, NAMES, 'value')
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', String(SLOT), '--dry-run', '--plan-out', plan))
+    await Promise.all([second.crash(), third.crash()])
+    const all = [source, await startAgain(second, third.port), await startAgain(third, second.port)]
+    for (const node of all) for (const { port } of all) await node.call('cluster', 'meet', '127.0.0.1', port)
+    await until('all have found each other', async () => (await cluster.trib('check', cluster.address(0))).code === 0, 30_000)
+    const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--plan', plan, '--yes')
+    expect([code, stderr, await sizesOf(source)]).toEqual([1, expect.stringContaining('is no longer at'), [100]])
+  })
+
+  it('stops a restart if it comes back without a user', async () => {
+    const { cluster } = await threePrimaries('redis-7.4', 3)
+    for (const i of [0, 1, 2]) expectSuccess(await cluster.trib('add-node', cluster.address(i + 3), cluster.address(0), '--replica', '--master-id', cluster.ids[i]!, '--yes'))
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'app', 'on', '>secret')
+    const restarting = new ImportProcess(['restart', cluster.address(0), '--yes'], cluster.journalFolder)
+    await restarting.says(' now. The next step')
+    const first = cluster.nodes.find(({ port }) => restarting.output.includes(`Restart 127.0.0.1:${port} now`))!
+    await first.crash()
+    await startAgain(first, first.port)
+    expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining('not as they were before its restart: app')])
   })
 
   it('keeps its half of a slot, although it serves none yet', async () => {
@@ -36,7 +98,8 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
 
   it('is named if it joins with other users, and only then', async () => {
     const { cluster } = await threePrimaries('redis-7.4', 2)
-    for (const node of cluster.nodes.slice(0, 4)) await node.call('acl', 'setuser', 'app', 'on', '>secret', '~app:*', '+@read')
+    for (const node of cluster.nodes.slice(0, 4)) await node.call('acl', 'setuser', 'app', 'on', '>secret', '~app:*', '+@read', '-keys')
+    await cluster.nodes[4]!.call('acl', 'setuser', 'app', 'on', '>secret', '~app:*', '-keys', '+@read')
     const outputs = [await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--dry-run'), await cluster.trib('grow', cluster.address(0), cluster.address(4), '--dry-run')]
     expect(outputs.map(({ stdout }) => /ACL users differ.*: (\w+)\./.exec(stdout)?.[1])).toEqual([undefined, 'app'])
   })

@@ -91,6 +91,6 @@ describe('an import that is taken back', () => {
   it('says which key has no owner any more', async () => {
     imported(['{a}1'])
     owner.slots.clear()
-    await expect(takeBack()).rejects.toMatchObject({ code: 'NEEDS_FIX', lines: [`[ERR] Slot ${keySlot('a')} of key {a}1 is not served by any node.`] })
+    await expect(takeBack()).rejects.toMatchObject({ code: 'NEEDS_FIX', lines: [`[ERR] Slot ${keySlot('a')} of key {a}1 is not served by any node that this operation knows.`, expect.stringContaining('start a new one')] })
   })
 })

@@ -79,6 +79,8 @@ export class PaperCluster {
 
   private reply(node: PaperNode, client: { name: string }, command: readonly string[]): PaperReply | undefined {
     const text = command.join(' ')
+    // Part of connecting, like the handshake.
+    if (text === 'CLUSTER MYID') return node.nodeId
     node.asked.push(text)
     const own = Object.entries(node.replies).find(([words]) => text.startsWith(words))?.[1]
     if (own !== undefined) return typeof own === 'function' ? own(command) : own

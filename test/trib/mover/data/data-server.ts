@@ -92,7 +92,8 @@ export class DataServer {
 
   serve(command: readonly Bytes[], session: Session): Bytes | 'lost' {
     const text = command.join(' ')
-    this.heard.push(text)
+    // Part of connecting, like the handshake.
+    if (text !== 'CLUSTER MYID') this.heard.push(text)
     const rule = this.rules.find(({ words, times }) => times > 0 && words.test(text))
     if (rule !== undefined) rule.times--
     return rule?.act(command) ?? this.answer(command, session)

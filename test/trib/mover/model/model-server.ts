@@ -82,7 +82,8 @@ export class ModelServer {
   }
 
   answer(command: string[], session: Session): Answer {
-    this.heard.push(command.join(' '))
+    // Part of connecting, like the handshake.
+    if (command[1] !== 'MYID') this.heard.push(command.join(' '))
     if (session.transaction === undefined || command[0] === 'EXEC') return this.react(command, session)
     session.transaction.push(command)
     return { line: '+QUEUED' }

@@ -3,7 +3,7 @@ import { rangesOf } from '../../../../src-main/trib/plan/slot-ranges.ts'
 import type { PaperNode } from './paper-node.ts'
 import type { Reply } from './paper-stream.ts'
 
-const QUESTIONS = ['NODES', 'INFO', 'COUNTKEYSINSLOT', 'GETKEYSINSLOT']
+const QUESTIONS = ['MYID', 'NODES', 'INFO', 'COUNTKEYSINSLOT', 'GETKEYSINSLOT']
 
 export function clusterReply(node: PaperNode, args: readonly string[]): Reply {
   const [verb = '', ...rest] = args
@@ -12,6 +12,7 @@ export function clusterReply(node: PaperNode, args: readonly string[]): Reply {
 }
 
 const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]) => Reply>> = {
+  MYID: (node) => node.nodeId,
   NODES: (node) => [node.nodeId, ...node.knows].map((nodeId) => lineOf(node, nodeId)).join('\n') + greetingOf(node),
   INFO: (node) => `cluster_state:${node.state}\r\ncluster_current_epoch:${Math.max(...node.cluster.nodes.map(({ epoch }) => epoch))}`,
   COUNTKEYSINSLOT: (node, [slot]) => keysOf(node, Number(slot)).length,

@@ -1,0 +1,21 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { TribRefusal } from '../refusal.ts'
+import { whatIsThere } from '../safe-deletion.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/**
+ * A node's address is the one that works from this machine. From a source on another host it may lead to another server. So a copy of one
+ * key goes first, and must be seen to arrive.
+ * @param reply the source's to MIGRATE with COPY
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function refuseMisdirection(source: TribNode, owner: TribNode, key: Bytes, reply: RespValue): Promise<void> {
+  const isAtTarget = reply.type === 'error' ? reply.message.includes('BUSYKEY') : replyBytes(reply) === 'OK'
+  // A key that the source lacks by now may have expired at both.
+  if (!isAtTarget || (await whatIsThere(owner, [key])).length === 1 || (await whatIsThere(source, [key])).length === 0) return
+  throw new TribRefusal('MOVE_FAILED', [
+    `[ERR] ${source.name} reaches another server at ${owner.name} than this machine does. A copy of one key may have gone there.`,
+    '      Use --live, which copies the keys through this machine.',
+  ])
+}

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { refuseMisdirection } from '../../../src-main/trib/import/refuse-misdirection.ts'
+
+const node = (name: string, count: bigint) => ({ name, sendAll: () => Promise.resolve([{ type: 'simple' }, { type: 'integer', value: count }]) }) as never
+const OK = { type: 'bulk', bytes: 'OK' } as const
+const error = (message: string) => ({ type: 'error', message }) as const
+
+it.each([
+  ['has arrived', OK, 1n, 1n, false],
+  ['was taken, but is not at its owner', OK, 1n, 0n, true],
+  ['was there already, but is not at its owner', error('ERR Target instance replied with error: BUSYKEY'), 1n, 0n, true],
+  ['has expired at both', OK, 0n, 0n, false],
+  ['could not be sent', error('IOERR error or timeout'), 1n, 0n, false],
+])('a copy that %s', async (_, reply, atSource, atOwner, isRefused) => {
+  const outcome = await refuseMisdirection(node('s:1', atSource), node('o:1', atOwner), 'key', reply).then(() => '', String)
+  expect(outcome.includes('s:1 reaches another server at o:1')).toBe(isRefused)
+})
