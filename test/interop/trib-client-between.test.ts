@@ -18,6 +18,8 @@ const PRELOAD = pathToFileURL(fileURLToPath(new URL('../support/client-between.t
 const SLOTS = 64
 /** Fix asks many questions about each. */
 const FIXED_SLOTS = 4
+/** The client visits every slot before each of trib's commands, which takes minutes beside other tests. */
+const RUN_MS = 360_000
 
 let cluster: TribCluster
 afterEach(() => cluster.stop())
@@ -26,7 +28,7 @@ afterEach(() => cluster.stop())
 async function withClientBetween(...args: string[]): Promise<Finished & { readonly missed: string }> {
   const file = join(cluster.journalFolder, 'missed')
   const env = { XDG_DATA_HOME: cluster.journalFolder, NODE_OPTIONS: `--import=${PRELOAD}`, BETWEEN_TAGS: tagsOf(SLOTS).join(), BETWEEN_PORT: String(cluster.nodes[2]!.port), BETWEEN_FILE: file }
-  const finished = await slotscope(['trib', ...args], { env, timeoutMs: 120_000 })
+  const finished = await slotscope(['trib', ...args], { env, timeoutMs: RUN_MS })
   return { ...finished, missed: existsSync(file) ? readFileSync(file, 'utf8') : '' }
 }
 
@@ -41,7 +43,7 @@ async function killedReshard(slots: number): Promise<string> {
 }
 
 describe.each(KINDS)('a client that writes and reads between any two commands of trib, on nodes of %s', (kind) => {
-  describe.skipIf(isKindMissing(kind, 'clients between commands'))(KIND_NAMES[kind], () => {
+  describe.skipIf(isKindMissing(kind, 'clients between commands'))(KIND_NAMES[kind], { timeout: RUN_MS }, () => {
     async function begin(): Promise<void> {
       cluster = await TribCluster.start(kind, { primaries: 3 })
       await new KeyLedger(cluster).fill(cluster.nodes[0]!, { slots: SLOTS, keysPerSlot: 10 })
