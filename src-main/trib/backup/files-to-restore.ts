@@ -2,6 +2,7 @@ import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
 import { notWhole, readKeyCounts } from './key-counts.ts'
+import { refuseNewerFiles } from './other-files.ts'
 import { primaryIdsIn, refuseMissingPrimaries, snapshotsIn } from './snapshot-backup.ts'
 
 const OF_A_NODE = /^keys-.*-([0-9a-f]{40})\.jsonl$/
@@ -20,6 +21,7 @@ interface RestoreChoices {
 export function filesToRestore({ folder, isPartial, replace }: RestoreChoices, onEvent: TribListener): readonly KeyFile[] {
   const own = readFolder(folder)
   const all = own.length > 0 ? own : snapshotsIn(folder, isPartial === true, onEvent).map((name): KeyFile => ({ name, database: 'snapshot', isFinished: true }))
+  refuseNewerFiles(folder, all.map(({ name }) => name), isPartial === true, onEvent)
   const [finished, unfinished] = [all.filter(({ isFinished }) => isFinished), all.filter(({ isFinished }) => !isFinished)]
   if (isPartial === true && all.length > 0) return replace === true ? [...finished, ...unfinished] : [...unfinished, ...finished]
   if (finished.length === 0 && unfinished.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`])

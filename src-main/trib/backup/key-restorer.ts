@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { leastMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
+import { LATEST_END_MS } from '../mover/far-expiries.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
@@ -83,6 +84,6 @@ export class KeyRestorer {
   private commandFor({ key, dump, ttlMs, endsAtMs }: StoredKey): Bytes[] {
     // To RESTORE, 0 means no expiry. So a key that expires this very moment gets a millisecond.
     const leftMs = endsAtMs === undefined || this.choices.renewsTtl === true ? ttlMs : Math.max(1, endsAtMs - Date.now())
-    return ['RESTORE', key, String(leftMs), dump, ...(this.choices.replace === true ? ['REPLACE'] : [])]
+    return ['RESTORE', key, String(Math.min(leftMs, LATEST_END_MS - Date.now())), dump, ...(this.choices.replace === true ? ['REPLACE'] : [])]
   }
 }

@@ -15,7 +15,7 @@ const LAYOUT = 'nodes.json'
 const OF_A_NODE = /^(redis|valkey)-node-.*-[0-9a-f]{40}\.rdb$/
 const BATCH_KEYS = 500
 
-function isSnapshot(name: string): boolean {
+export function isSnapshot(name: string): boolean {
   // macOS leaves `._dump.rdb` beside a file that it copies.
   return /^[^.].*\.rdb$/i.test(name)
 }
@@ -26,7 +26,6 @@ function isSnapshot(name: string): boolean {
  */
 export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribListener): string[] {
   const names = readdirSync(folder).filter(isSnapshot).sort()
-  refuseAppendOnlyLogs(folder, isPartial, onEvent)
   if (!names.some((name) => OF_A_NODE.test(name))) return names
   const ids = primaryIdsIn(folder)
   const newestFirst = names.toSorted((a, b) => statSync(join(folder, b)).mtimeMs - statSync(join(folder, a)).mtimeMs)
@@ -35,15 +34,6 @@ export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribLis
   if (ids.length === 0) return names
   for (const name of names) if (!current.includes(name)) onEvent({ kind: 'warning', text: `${name} is no part of the last backup in this folder, and is left out.` })
   return current
-}
-
-/** The RDB file of an `appendonlydir` has the keys as they were at its last rewrite. */
-function refuseAppendOnlyLogs(folder: string, isPartial: boolean, onEvent: TribListener): void {
-  const log = readdirSync(folder).find((name) => /^[^.].*\.incr\.aof$/i.test(name) && statSync(join(folder, name)).size > 0)
-  if (log === undefined) return
-  const text = `${log} has newer writes than the RDB file beside it, and restore does not read it.`
-  if (!isPartial) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${text}`, '      Start a server on these files, and use trib import. --partial restores the RDB file alone.'])
-  onEvent({ kind: 'warning', text })
 }
 
 /** @throws TribRefusal unless a backup has the files of all primaries of its layout */

@@ -212,6 +212,6 @@ export function decimalOption(options: ReadonlyMap<string, string>, name: string
 }
 
 /** As in redis-cli, a user name without a password does not log in. */
-export function unusedUserAdvice(user: string): string {
-  return `User ${user} was not logged in, since no password was given. If it needs none, add --pass ''`
+export function unusedUserAdvice(user: string, passwordOption = '--pass'): string {
+  return `User ${user} was not logged in, since no password was given. If it needs none, add ${passwordOption} ''`
 }

@@ -33,10 +33,11 @@ async function run(argv: readonly string[], console: TribConsole): Promise<numbe
   const args = await withAnswers(parseTribArguments(subcommand, rest), console)
   const session = new TribSession(args, console)
   try {
+    warnOfUnusedUsers(session, console)
     const planFile = args.options.get('plan')
     return await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
   } catch (error) {
-    throw withUserAdvice(withSourceAdvice(error, session), session)
+    throw withSourceAdvice(error, session)
   } finally {
     session.close()
   }
@@ -57,11 +58,11 @@ function withSourceAdvice(error: unknown, session: TribSession): unknown {
   return new TribRefusal(error.code, [...error.lines, `      Both need the source's credentials again: ${SOURCE_SECRETS}.`], error.operationId)
 }
 
-/** A user name without a password does not log in. That is easy to miss for a user who needs no password. */
-function withUserAdvice(error: unknown, { args, access }: TribSession): unknown {
-  const user = args.options.get('user')
-  if (!(error instanceof TribRefusal) || error.code !== 'NO_AUTH' || user === undefined || access.credentials !== undefined) return error
-  return new TribRefusal(error.code, [...error.lines, `      ${unusedUserAdvice(user)}`], error.operationId)
+/** As in redis-cli, a user name without a password does not log in. Where `default` needs none, the work is then done with its rights. */
+function warnOfUnusedUsers({ args: { options }, access, sourceAccess }: TribSession, console: TribConsole): void {
+  const [user, sourceUser] = [options.get('user'), options.get('from-user')]
+  if (user !== undefined && access.credentials === undefined) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(user)}`))
+  if (sourceUser !== undefined && sourceAccess.credentials === undefined) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(sourceUser, '--from-pass')}`))
 }
 
 function showRefusal(refusal: TribRefusal, json: boolean, console: TribConsole): number {

@@ -2,6 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { keySizes } from '../mover/big-keys.ts'
+import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
 import type { StepContext } from '../operation/operation-context.ts'
@@ -90,6 +91,7 @@ export class BringBack {
   }
 
   private async send(owner: TribNode, ownerId: string, keys: readonly Bytes[]): Promise<number> {
+    await shortenFarExpiries(owner, keys, this.context.onEvent)
     const [probe] = keys
     if (!this.reaching.has(ownerId)) await this.refuseOtherServer(owner, probe!)
     const isProbed = !this.reaching.has(ownerId)

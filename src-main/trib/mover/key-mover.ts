@@ -12,6 +12,7 @@ import { counted } from '../transcript/counted.ts'
 import { keySizes } from './big-keys.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { FailoverGuard } from './failover-guard.ts'
+import { shortenFarExpiries } from './far-expiries.ts'
 import { isLoginRefused, migrateCommand } from './migrate-command.ts'
 import { isGraceOver } from './stopping.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
@@ -139,6 +140,7 @@ export class KeyMover {
   private async sendAll(batches: readonly (readonly Bytes[])[], replace: boolean): Promise<(Bytes | undefined)[]> {
     const guard = await FailoverGuard.of(this.ends.target, this.context)
     await guard.confirm()
+    await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
     const replies = await this.ends.source.sendAll(batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)), this.replyTimeoutMs)
     guard.received(() => batches.flat())
     return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))

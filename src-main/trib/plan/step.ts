@@ -230,4 +230,6 @@ export interface RestartStep {
   readonly nodeId: string
   /** The `run_id` that it had when the plan was made. With another one it has been restarted. */
   readonly runId: string
+  /** Its ACL users then, if it told them. */
+  readonly userNames?: readonly string[] | undefined
 }

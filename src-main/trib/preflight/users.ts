@@ -22,7 +22,8 @@ export async function preflightUsers({ steps, nodes }: OperationPlan, view: Clus
   try {
     const warnings = await differentUsers(view.loaded[0]!.node, newcomers)
     for (const step of steps) {
-      const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId)] : []
+      // In place of a primary that is gone, any other shows which users the cluster has.
+      const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId) ?? view.loaded.find(({ myself }) => myself.slotRanges.length > 0)?.node] : []
       if (replica !== undefined && primary !== undefined) warnings.push(...(await differentUsers(primary, [replica])))
     }
     return warnings

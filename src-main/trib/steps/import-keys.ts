@@ -17,6 +17,7 @@ import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
+import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
@@ -171,6 +172,7 @@ class ImportRun {
     if (keys.length === 0) return
     await this.context.meter.admit(keys.length, this.context.signal, () => keySizes(this.source, keys))
     refuseStopped(this.context.signal)
+    await shortenFarExpiries(this.source, keys, this.context.onEvent)
     const targets = keys.map((key) => this.owners.ownerOf(key))
     for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.save(await this.context.nodes.get(ownerId), own)
     const ownerIds = [...new Set(targets)]

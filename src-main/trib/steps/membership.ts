@@ -1,5 +1,6 @@
 import { keyCountOf } from '../databases.ts'
 import { waitForTrim } from '../node-keys.ts'
+import { saveOnlyLibraries } from '../only-libraries.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { AgreedStep, ForgetStep, FreshNodesStep, JoinedStep, MeetStep, ReplicateStep, ResetStep, SetEpochStep, ShutdownStep } from '../plan/step.ts'
@@ -102,6 +103,7 @@ async function follow(nodeId: string, primaryId: string, context: StepContext): 
   if (myself.role === 'primary' && (await keyCountOf(node)) > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has keys, which it would lose as a replica.`])
   // Its keys may be the only copies of what a lost primary had.
   if (myself.role === 'replica') await refuseLosingNode(node, context)
+  else await saveOnlyLibraries(node, () => context.nodes.all([primaryId]), context)
   await waitFor(context, async () => {
     const reply = await node.send(['CLUSTER', 'REPLICATE', primaryId])
     if (reply.type !== 'error') return undefined
@@ -169,6 +171,7 @@ export const shutdown: StepSpec<ShutdownStep> = {
     const node = await context.nodes.get(nodeId).catch(() => undefined)
     if (node === undefined) return
     await refuseLosingNode(node, context)
+    await saveOnlyLibraries(node, () => context.nodes.othersThan(node), context)
     const reply = await node.send(['SHUTDOWN', 'NOSAVE']).catch(() => undefined)
     if (reply?.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to SHUTDOWN: ${reply.message}`])
   },

@@ -25,6 +25,7 @@ export const restart: StepSpec<RestartStep> = {
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
     await context.verification?.refuseMissingKeys()
     if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, context)
+    else if (step.userNames !== undefined) await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
   },
   undo: async () => undefined,
 }
@@ -52,9 +53,20 @@ async function refuseLostUsers(node: TribNode, before: Users, { verification }: 
   const after = (await usersOf(node)) ?? before
   const names = changedUsers(before, after)
   if (names.length === 0) return
-  const text = `These ACL users of ${node.name} are not as they were before its restart: ${names.map(keyText).join(', ')}.`
+  const text = changedUsersText(node, names)
   if (names.every((name) => after.has(name))) return verification?.doubt(text)
   throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
+}
+
+/** For a node that was restarted while the operation stood still. Its user may have resumed because they don't want these users any more. */
+async function doubtLostUsers(node: TribNode, userNames: readonly string[], { verification }: StepContext): Promise<void> {
+  const after = await usersOf(node)
+  const lost = userNames.filter((name) => after?.has(name) === false)
+  if (lost.length > 0) verification?.doubt(changedUsersText(node, lost))
+}
+
+function changedUsersText({ name }: TribNode, userNames: readonly string[]): string {
+  return `These ACL users of ${name} are not as they were before its restart: ${userNames.map(keyText).join(', ')}.`
 }
 
 function refuseFailed({ name }: TribNode, failure: unknown): never {

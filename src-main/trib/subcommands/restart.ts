@@ -2,6 +2,7 @@ import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type 
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { stepWords } from '../plan/step-words.ts'
 import type { AgreedStep, Step } from '../plan/step.ts'
+import { usersOf } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { runIdOf } from '../steps/restart.ts'
 
@@ -14,13 +15,18 @@ const QUESTION = "Restart the nodes in this order? (type 'yes' to accept): "
 export function restartNodes(request: ChangeRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     refuseUnhealthy(view, request, 'restarting its nodes')
-    const runIds = new Map(await Promise.all(view.loaded.map(async ({ myself, node }) => [myself.nodeId, await runIdOf(node)] as const)))
-    const restartOf = (nodeId: string): Step => ({ do: 'restart', nodeId, runId: runIds.get(nodeId)! })
+    const restarts = new Map(await Promise.all(view.loaded.map(async (one) => [one.myself.nodeId, await restartStep(one)] as const)))
+    const restartOf = (nodeId: string): Step => restarts.get(nodeId)!
     const steps = [...replicasOf(view).map(({ myself }) => restartOf(myself.nodeId)), ...primarySteps(view, restartOf)]
     const nameOf = (nodeId: string): string => view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId
     for (const step of steps) if (step.do !== 'agreed') request.onEvent({ kind: 'note', text: stepWords(step, nameOf) })
     return carryOut(view, { kind: 'restart', steps, question: QUESTION }, { ...request, onEvent: telling(request, nameOf) })
   })
+}
+
+async function restartStep({ myself: { nodeId }, node }: LoadedNode): Promise<Step> {
+  const users = await usersOf(node)
+  return { do: 'restart', nodeId, runId: await runIdOf(node), userNames: users && [...users.keys()] }
 }
 
 /** Adds a line for each step that takes time. */

@@ -114,8 +114,9 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
   if (missing.length <= removed + shortened && fewerCount <= removed + expired) {
     // Deleting commands may have found nothing to delete, so they prove little where there is a likelier cause.
     const deletedCount = Math.max(missing.length, fewerCount - expired) - activity.evicted
-    if (deletedCount <= 0 || !isDisturbed(evidence) || evidence.changesPrimaries === true) return isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
-    return deletedCount <= mostDoubt(evidence) + due.possible ? 'unsure' : 'failed'
+    const isLarge = deletedCount > mostDoubt(evidence) + due.possible
+    if (deletedCount <= 0 || !isDisturbed(evidence) || isAsPlanned(evidence)) return isLarge || isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
+    return isLarge ? 'failed' : 'unsure'
   }
   const doubt = Math.min(doubtOf(shortfalls, evidence.activity, activity), mostDoubt(evidence))
   return missing.length <= removed + shortened + doubt && fewerCount <= removed + activity.expired + due.possible + doubt ? 'unsure' : 'failed'
@@ -129,6 +130,12 @@ function mostDoubt(evidence: Evidence): number {
 /** Whether a primary was restarted, flushed or replaced. */
 export function isDisturbed({ activity }: Pick<Evidence, 'activity'>): boolean {
   return activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
+}
+
+/** A planned restart hands a primary's slots to a replica first, and no plan flushes a node. */
+function isAsPlanned({ changesPrimaries, activity, before }: Evidence): boolean {
+  const serving = new Set(before.nodes.filter(({ servesSlots }) => servesSlots).map(({ name }) => name))
+  return changesPrimaries === true && !activity.some((node) => node.since.flushes > 0 || (node.hasRestarted && node.startedAsPrimary && node.last.isPrimary && serving.has(node.name)))
 }
 
 /** How many keys clients may have removed beyond one for each command. */
@@ -166,8 +173,14 @@ function changedKeys({ before, found, nowMs, activity: nodes, mayOverwrite }: Ev
   return before.sample.filter((key, i) => {
     const now = found[i]
     if (now === undefined || now.type === 'none' || isDue(key, nowMs)) return false
-    return now.type !== key.type || (now.endsAtMs !== key.endsAtMs && !(Math.abs((now.endsAtMs ?? Infinity) - (key.endsAtMs ?? Infinity)) <= EXPIRY_SLACK_MS))
+    return now.type !== key.type || !isSameEnd(now.endsAtMs, key.endsAtMs)
   })
+}
+
+/** Times that are over 285,000 years away are all alike. */
+function isSameEnd(oneMs: number | undefined, otherMs: number | undefined): boolean {
+  if (oneMs === undefined || otherMs === undefined) return oneMs === otherMs
+  return Math.abs(oneMs - otherMs) <= EXPIRY_SLACK_MS || Math.min(oneMs, otherMs) > Number.MAX_SAFE_INTEGER
 }
 
 /** Hidden keys that come to light raise the count of their slot, unless its owner has them already. */

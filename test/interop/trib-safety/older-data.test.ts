@@ -55,7 +55,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     expect(await sizesOf(node)).toEqual([70])
   })
 
-  it('refuses two snapshots of one server, and the base file of an appendonlydir', async () => {
+  it('refuses two snapshots of one server, and those that an AOF has overtaken', async () => {
     const { cluster, server } = await withServer()
     const folder = join(cluster.journalFolder, 'snapshots')
     mkdirSync(folder)
@@ -67,8 +67,8 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     await server.call('config', 'set', 'appendonly', 'yes', 'appendfsync', 'always')
     await until('it is rewritten', async () => /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await server.text('info', 'persistence')))
     await server.call('set', 'later', 'value')
-    const runs = [await cluster.trib('restore', cluster.address(0), folder), await cluster.trib('restore', cluster.address(0), join(await folderOf(server), 'appendonlydir'))]
-    expect(runs.map(({ code, stderr }) => [code, stderr])).toEqual([[1, expect.stringContaining('new.rdb and old.rdb have different values')], [1, expect.stringContaining('has newer writes')]])
+    const runs = [await cluster.trib('restore', cluster.address(0), folder), await cluster.trib('restore', cluster.address(0), join(await folderOf(server), 'appendonlydir')), await cluster.trib('restore', cluster.address(0), await folderOf(server))]
+    expect(runs.map(({ code, stderr }) => [code, stderr])).toEqual([[1, expect.stringContaining('new.rdb and old.rdb have different values')], [1, expect.stringContaining('has newer writes')], [1, expect.stringContaining('has newer writes')]])
     expect(await sizesOf(...cluster.nodes)).toEqual([0, 0, 0])
   })
 })

@@ -45,6 +45,14 @@ describe.skipIf(isMissing)('what comes to a cluster', () => {
     expect(await cluster.nodes[3]!.text('function', 'list')).toContain('lib')
   })
 
+  it('a new replica has its own library saved', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 1)
+    await cluster.nodes[3]!.call('function', 'load', "#!lua name=lib\nredis.register_function('one', function() return 1 end)")
+    const { stdout } = await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--yes')
+    expectSuccess(await cluster.trib('restore', cluster.address(0), /restore HOST:PORT (\S+)/.exec(stdout)![1]!))
+    expect(await source.text('function', 'list')).toContain('lib')
+  })
+
   it('keys of a server on another host all arrive, after a copy of the first', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     const server = await startNode('redis-7.4', (await freePorts(1))[0]!, ['--save', '', '--bind', '127.0.0.1', '127.0.0.2'])

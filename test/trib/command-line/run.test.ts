@@ -30,7 +30,7 @@ describe('a refusal', () => {
   it.each([['--user ann', 1], ['', 0]])('says if the user was not logged in: "%s"', async (option, count) => {
     first.next(/^/, new Error('NOAUTH Authentication required.'), Infinity)
     const { exitCode, problems } = await trib(cluster, `info ${option} ${SEED}`.replace('  ', ' '))
-    const advice = "      User ann was not logged in, since no password was given. If it needs none, add --pass ''"
+    const advice = "[WARNING] User ann was not logged in, since no password was given. If it needs none, add --pass ''"
     expect([exitCode, problems.filter((line) => line === advice).length]).toEqual([1, count])
   })
 })

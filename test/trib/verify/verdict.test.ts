@@ -59,7 +59,11 @@ it('a target that refused commands of an atomic migration fails, although no key
 it('deleting commands prove little after a restart, unless the operation has asked for that', () => {
   const activity = counted('run_id:2 cmdstat_del:calls=5000')
   expect([outcomeOf({ after: snapshot({ [SLOT]: 90, 7: 100 }), activity }), outcomeOf({ after: snapshot({ 7: 100 }), activity })]).toEqual(['unsure', 'failed'])
-  expect(outcomeOf({ after: snapshot({ [SLOT]: 90, 7: 100 }), activity, changesPrimaries: true })).toBe('verified')
+  const planned = (counts: Record<number, number>, nodes: NodeActivity[]) => outcomeOf({ after: snapshot(counts), activity: nodes, changesPrimaries: true })
+  const handedOver = counted('run_id:2 role:slave cmdstat_del:calls=5000')
+  expect([planned({ [SLOT]: 90, 7: 100 }, handedOver), planned({ 7: 100 }, handedOver)]).toEqual(['verified', 'unsure'])
+  // A primary that comes back with its slots was not restarted by the plan.
+  expect([planned({ [SLOT]: 90, 7: 100 }, activity), planned({ 7: 100 }, activity)]).toEqual(['unsure', 'failed'])
 })
 
 it('half of the keys are too many to go without counters', () => {

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import { LATEST_END_MS } from '../../mover/far-expiries.ts'
 import { commandFailed, PATIENT_MS } from '../../mover/slot-commands.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { TribRefusal } from '../../refusal.ts'
@@ -58,7 +59,7 @@ function endOf(source: TribNode, key: Bytes, reply: RespValue): number {
 
 function sourceKey(source: TribNode, key: Bytes, dump: RespValue, endsAtMs: number): SourceKey {
   if (dump.type === 'error') throw unreadable(source, key, dump)
-  return { key, dump: replyBytes(dump), endsAtMs: Math.max(0, endsAtMs) }
+  return { key, dump: replyBytes(dump), endsAtMs: Math.max(0, Math.min(endsAtMs, LATEST_END_MS)) }
 }
 
 function unreadable(source: TribNode, key: Bytes, reply: RespValue): TribRefusal {

@@ -1,0 +1,42 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import type { TribListener } from '../event.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+import { PATIENT_MS } from './slot-commands.ts'
+
+/** A year before the greatest expiry time that servers take. A JavaScript number holds it exactly. */
+export const LATEST_END_MS = 9_223_372_000_000_000_000
+const LOOK_AGAIN_MS = 1000
+
+const looks = new WeakMap<TribNode, { readonly atMs: number; readonly hasExpiries: boolean }>()
+const warned = new WeakSet<TribNode>()
+
+/**
+ * Call it before MIGRATE. That sends the time which a key has left, and the target adds its own clock. For the greatest expiry time, which
+ * some clients use for "never", the sum overflows: the target drops the key and says OK. So such keys get an earlier time first.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[], onEvent: TribListener): Promise<void> {
+  if (keys.length === 0 || !(await mayHaveExpiries(node))) return
+  const ttls = await node.sendAll(keys.map((key) => ['PTTL', key]), PATIENT_MS)
+  // Half a year to spare, so that keys which were shortened before are left alone.
+  const mostMs = BigInt(LATEST_END_MS) - BigInt(Date.now()) + 15_000_000_000n
+  const far = keys.filter((_, i) => ttls[i]!.type === 'integer' && ttls[i]!.value > mostMs)
+  if (far.length === 0) return
+  const replies = await node.sendAll(far.map((key) => ['PEXPIREAT', key, String(LATEST_END_MS)]), PATIENT_MS)
+  for (const [i, reply] of replies.entries()) {
+    if (reply.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] Key ${keyText(far[i]!)} at ${node.name} expires so late that MIGRATE would lose it, and that could not be changed: ${reply.message}`])
+  }
+  if (!warned.has(node)) onEvent({ kind: 'warning', text: `Keys at ${node.name}, such as ${keyText(far[0]!)}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.` })
+  warned.add(node)
+}
+
+async function mayHaveExpiries(node: TribNode): Promise<boolean> {
+  const known = looks.get(node)
+  if (known !== undefined && (known.hasExpiries || performance.now() - known.atMs < LOOK_AGAIN_MS)) return known.hasExpiries
+  const hasExpiries = !(await infoOf(node, 'keyspace')).get(`db${node.database}`)?.includes('expires=0,')
+  looks.set(node, { atMs: performance.now(), hasExpiries })
+  return hasExpiries
+}
