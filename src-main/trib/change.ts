@@ -173,7 +173,7 @@ export interface PlannedChange {
  */
 export async function carryOut(view: ClusterView, change: PlannedChange, request: ChangeRequest): Promise<ChangeOutcome> {
   const plan: OperationPlan = { version: 1, kind: change.kind, nodes: [...plannedNodes(view), ...(change.newcomers ?? [])], steps: change.steps }
-  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]) request.onEvent({ kind: 'warning', text })
+  await preflightMembers(plan, view, request)
   request.savePlan?.(plan)
   if (plan.steps.length === 0) return 'nothing-to-do'
   if (request.isDryRun === true) {
@@ -183,6 +183,10 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
   if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
   await runOperation(plan, request)
   return 'done'
+}
+
+async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {
+  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]) request.onEvent({ kind: 'warning', text })
 }
 
 function announceDryRun(plan: OperationPlan, onEvent: TribListener, words = `${plan.steps.length} step(s) would be done: ${stepWords(plan.steps)}`): void {
@@ -203,6 +207,7 @@ function stepWords(steps: readonly Step[]): string {
 export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     refuseStale(plan, view)
+    if (plan.kind !== 'create') await preflightMembers(plan, view, request)
     await preflightIncoming(plan.steps, async () => new KeyOwners(view.loaded), request)
     const moves = plan.steps.flatMap((step) => (step.do === 'move-slots' && plan.kind !== 'fix' ? [{ ...step, slots: slotsOf(step.ranges) }] : []))
     for (const text of (await preflightPlanned(view, moves, plan.nodes, request)).warnings) request.onEvent({ kind: 'warning', text })

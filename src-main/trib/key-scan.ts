@@ -51,5 +51,5 @@ function refuseHidden(node: TribNode, namedCount: number, before: Census, after:
   const missingCount = Math.min(before.keyCount, after.keyCount) - namedCount
   const changeCount = after.changeCount - before.changeCount
   if (changeCount < 0 || missingCount <= changeCount) return
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} has ${after.keyCount} keys, but SCAN names only ${namedCount} to this user. Give a user who sees all keys.`, '      In a cluster, they may also be keys of slots that the node does not serve: slotscope trib check shows those, and trib fix brings them to their owners.'])
+  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} has ${after.keyCount} keys, but SCAN names only ${namedCount} to this user. Give a user who sees all keys.`, '      In a cluster, they may also be keys of slots that the node does not serve: slotscope trib check --search-multiple-owners shows those, and trib fix brings them to their owners.'])
 }

@@ -131,6 +131,9 @@ const REPAIRS: readonly Rule[] = [
 ]
 
 const REFUSALS: readonly Rule[] = [
+  [/^(\S+) and (\S+) are in different clusters by now\..*$/, (one, other) => `${one} 和 ${other} 现在属于不同的集群。如果让它们互相认识，主节点会丢弃自己的键。`],
+  [/^Node (\S+) has got slots since this was planned, so it stays in the cluster: (.+)$/, (node, slots) => `节点 ${node} 在规划之后得到了槽，因此留在集群中：${slots}`],
+  [/^Operation (\S+) has imported from the same server since.*$/, (operation) => `此后操作 ${operation} 已从同一服务器导入，集群中的键属于它。请先回滚该操作。`],
   [/^Master (\S+) is back, and this repair was planned without it\..*$/, (node) => `主节点 ${node} 已恢复，而此修复在规划时没有考虑它。请在其他节点发现它之后再次修复。`],
   [/^Master (\S+) is gone, and its replica (\S+) ha[sd] (?:had no|lost its) link.*$/, (primary, replica) => `主节点 ${primary} 已消失，而它的副本 ${replica} 在此之前就已断开连接。如果由该副本接管，主节点恢复后会丢弃之后的写入。`],
   [/^Node (\S+) is no longer at (\S+), where (\S+) answers now\.$/, (nodeId, address, otherId) => `节点 ${nodeId} 已不在 ${address}，现在该地址上是 ${otherId}。`],

@@ -10,6 +10,7 @@ import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { preflightIncoming } from '../preflight/incoming-steps.ts'
 import { preflightOperation, receiversOf } from '../preflight/operation.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
+import { refuseOvertakenImport, refuseRemovingUsedNodes } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
@@ -20,7 +21,7 @@ import { ArrivingKeys } from './arriving-keys.ts'
 import { markConnections } from './connection-marks.ts'
 import { Executor } from './executor.ts'
 import type { JournalPlace } from './data-folder.ts'
-import { findJournal, folderOfJournal, Journal, newOperationId } from './journal.ts'
+import { findJournal, folderOfJournal, Journal, listAllJournals, newOperationId } from './journal.ts'
 import type { JournalState } from './journal-record.ts'
 import { NodePool } from './node-pool.ts'
 import { lockNodes } from './node-locks.ts'
@@ -97,6 +98,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
   const { header } = resumable(operationId, folder)
   await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = resumable(operationId, folder)
+    refuseOvertakenImport(past, () => listAllJournals(request))
     if (past.isRollingBack) await refuseHalfUndone(past, context)
     const found = await noting(folder, operationId, () => preflightResume(past, context))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
@@ -118,6 +120,8 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   const { header } = reversible(operationId, folder)
   await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = reversible(operationId, folder)
+    refuseOvertakenImport(past, () => listAllJournals(request))
+    await refuseRemovingUsedNodes(past, context)
     const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
     // Missing keys are no reason to stay: a rollback may be the first step to bring them back.

@@ -18,7 +18,8 @@ const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|alldbs)$/
  */
 export async function preflightUsers({ steps, nodes }: OperationPlan, view: ClusterView, access: TribAccess): Promise<string[]> {
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
-  const newcomers = await connectAll(nodes.filter(({ nodeId }) => !members.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
+  const joiningIds = new Set(steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])))
+  const newcomers = await connectAll(nodes.filter(({ nodeId }) => joiningIds.has(nodeId) && !members.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
   try {
     const warnings = await differentUsers(view.loaded[0]!.node, newcomers)
     for (const step of steps) {
@@ -45,6 +46,11 @@ export async function differentUsers(model: TribNode, nodes: readonly TribNode[]
 
 export function changedUsers(before: Users, after: Users): Bytes[] {
   return [...new Set([...before.keys(), ...after.keys()])].filter((name) => before.get(name) !== after.get(name))
+}
+
+/** The rules that say who may log in as a user. */
+export function loginOf(rules: string | undefined): string | undefined {
+  return rules?.split(' ').filter((rule) => /^(on|off|nopass|#.*)$/.test(rule)).join(' ')
 }
 
 /** Undefined if this user may not list them. @throws ConnectFailure */

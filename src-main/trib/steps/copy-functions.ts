@@ -34,9 +34,11 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
     onEvent({ kind: 'step', text: `Send FUNCTION LOAD to ${target.name}` })
     for (const name of missing) await load(target, name, wanted.get(name)!)
   },
-  /** Deletes what was copied, and nothing else. */
+  /** Deletes what was copied, and nothing else. A node that is in a cluster has joined it in another way, and needs its libraries. */
   async undo(step, { nodes }) {
     const target = await nodes.get(step.targetId)
+    const { myself, lines } = await target.view()
+    if (lines.length > 1 || myself.slotRanges.length > 0) return
     const [wanted, present] = [await clusterLibraries(step, nodes), await librariesOf(target)]
     if ('unsupported' in wanted || 'unsupported' in present) return
     const others = new Set(notIn(present, wanted))

@@ -2,6 +2,7 @@ import { waitUntilMet } from '../cluster-join.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS } from '../operation/wait-joined.ts'
 import { meetCommand, whoIsMet } from '../meeting-point.ts'
+import { refuseMergingClusters } from '../preflight/used-since.ts'
 import { meetingPoints } from '../reach.ts'
 import { waitOutBans } from './bans.ts'
 
@@ -18,7 +19,9 @@ const NEIGHBOURS = 8
 export async function meetEverybody(nodeIds: readonly string[], context: OperationContext, newcomerIds: readonly string[] = nodeIds): Promise<void> {
   await waitOutBans(nodeIds, newcomerIds, context)
   const all = await context.nodes.all(nodeIds)
-  const points = await meetingPoints(await Promise.all(all.map(async (node) => ({ node, ...(await node.view()) }))))
+  const views = await Promise.all(all.map(async (node) => ({ node, ...(await node.view()) })))
+  refuseMergingClusters(views)
+  const points = await meetingPoints(views)
   const isMet = whoIsMet(points)
   const isNew = nodeIds.map((nodeId) => newcomerIds.includes(nodeId))
   const isWanted = (i: number, j: number): boolean => {

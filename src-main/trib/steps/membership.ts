@@ -6,6 +6,7 @@ import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { AgreedStep, ForgetStep, FreshNodesStep, JoinedStep, MeetStep, ReplicateStep, ResetStep, SetEpochStep, ShutdownStep } from '../plan/step.ts'
 import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../cluster-join.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
+import { refuseServingNode } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
 import { returnAsPrimary } from './become-primary.ts'
@@ -125,7 +126,7 @@ async function isPrimary(nodeId: string, { nodes }: StepContext): Promise<boolea
 export const forget: StepSpec<ForgetStep> = {
   async perform({ nodeId, leavingIds = [] }, context) {
     const leaving = context.nodes.members.some((member) => member.nodeId === nodeId) ? await context.nodes.get(nodeId) : undefined
-    if (leaving !== undefined) await refuseLosingNode(leaving, context)
+    if (leaving !== undefined) await refuseLosingNode(leaving, context).then(() => refuseServingNode(leaving))
     const members = context.nodes.members.filter((member) => member.nodeId !== nodeId && !leavingIds.includes(member.nodeId))
     await Promise.all(
       members.map(async (member) => {

@@ -5,7 +5,7 @@ import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { RestartStep } from '../plan/step.ts'
-import { changedUsers, usersOf, type Users } from '../preflight/users.ts'
+import { changedUsers, loginOf, usersOf, type Users } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -54,7 +54,8 @@ async function refuseLostUsers(node: TribNode, before: Users, { verification }: 
   const names = changedUsers(before, after)
   if (names.length === 0) return
   const text = changedUsersText(node, names)
-  if (names.every((name) => after.has(name))) return verification?.doubt(text)
+  // An upgrade may list the same rights in other words, but not the same login.
+  if (names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubt(text)
   throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
 }
 

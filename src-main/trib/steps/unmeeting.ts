@@ -1,5 +1,7 @@
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
+import { refuseServingNode } from '../preflight/used-since.ts'
+import { refuseLosingNode } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { resetSafely } from './reset.ts'
 
@@ -16,6 +18,10 @@ export async function unmeet(newcomerIds: readonly string[], memberIds: readonly
   const members = await context.nodes.all(memberIds)
   // Where all nodes are reset, their handshakes go with that.
   if (members.length > 0) await waitFor(context, () => handshake([...members, ...newcomers]))
+  for (const newcomer of newcomers) {
+    if (members.length > 0) await refuseServingNode(newcomer)
+    await refuseLosingNode(newcomer, context)
+  }
   await part(newcomerIds, newcomers, members, context)
   let cleanLooks = 0
   await waitFor(context, async () => {

@@ -72,6 +72,8 @@ describe('taking functions back', () => {
   it('leaves those that were not copied', async () => {
     const { cluster, member, newcomer, step } = withNewcomer('carts', 'users', 'missing')
     newcomer.libraries = new Map([...libraries('carts', 'own'), ['users', codeOf('users', 'two')]])
+    newcomer.knows.clear()
+    newcomer.slots.clear()
     await undoStep(step, cluster.context())
     expect([...newcomer.libraries.keys()]).toEqual(['own', 'users'])
     expect([...member.libraries!.keys()]).toEqual(['carts', 'users', 'missing'])

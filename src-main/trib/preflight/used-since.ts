@@ -1,0 +1,76 @@
+import type { LoadedNode } from '../cluster-view.ts'
+import type { JournalState } from '../operation/journal-record.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
+import { TribRefusal } from '../refusal.ts'
+import { refuseLosingNode } from '../safe-deletion.ts'
+import { rangesText } from '../transcript/lines.ts'
+import type { TribNode } from '../trib-node.ts'
+import { reachable } from '../verify/holders.ts'
+
+/* An operation may be resumed or rolled back long after it stopped, when its nodes have been put to another use. */
+
+/**
+ * Call it before nodes meet. If two clusters met, one of the two owners of each slot would drop its keys.
+ * @throws TribRefusal NOT_EMPTY
+ */
+export function refuseMergingClusters(views: readonly LoadedNode[]): void {
+  const owners = new Map(views.flatMap(({ node, lines }) => lines.filter(({ slotRanges }) => slotRanges.length > 0).map((line) => [line.nodeId, { line, seenBy: node }] as const)))
+  for (const { node, lines } of views) {
+    const knownIds = new Set(lines.map(({ nodeId }) => nodeId))
+    const served = lines.flatMap(({ slotRanges }) => slotRanges)
+    const overlaps = ([first, last]: readonly [number, number]): boolean => served.some(([from, to]) => from <= last && first <= to)
+    const rival = [...owners.values()].find(({ line }) => !knownIds.has(line.nodeId) && line.slotRanges.some(overlaps))
+    if (rival !== undefined) throw new TribRefusal('NOT_EMPTY', [`[ERR] ${node.name} and ${rival.seenBy.name} are in different clusters by now. If they met, primaries would drop their keys.`])
+  }
+}
+
+/**
+ * Call it before the members forget a node.
+ * @param comingBack slots that it is about to give up
+ * @throws TribRefusal NODE_HAS_SLOTS, ConnectFailure
+ */
+export async function refuseServingNode(node: TribNode, comingBack: ReadonlySet<number> = new Set()): Promise<void> {
+  const slots = slotsOf((await node.view()).myself.slotRanges).filter((slot) => !comingBack.has(slot))
+  if (slots.length === 0) return
+  throw new TribRefusal('NODE_HAS_SLOTS', [
+    `[ERR] Node ${node.name} has got slots since this was planned, so it stays in the cluster: ${rangesText(rangesOf(slots.sort((a, b) => a - b)))}`,
+    '      slotscope trib del-node --drain moves them away, and removes it.',
+  ])
+}
+
+/**
+ * Call it before a rollback, which takes the nodes out again that the operation has brought.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function refuseRemovingUsedNodes({ header: { plan }, begun, undone, slots }: JournalState, context: OperationContext): Promise<void> {
+  const touched = new Set([...slots.values()].flatMap(slotsOf))
+  for (const [index, step] of plan.steps.entries()) {
+    if (!begun.has(index) || undone.has(index)) continue
+    if (step.do === 'meet') for (const { node } of await reachable(context.nodes, step.newcomerIds ?? [])) await refuseServingNode(node, touched)
+    if (step.do === 'fresh-nodes') for (const { node } of await reachable(context.nodes, step.nodeIds)) await refuseLosingNode(node, context)
+  }
+}
+
+/**
+ * A live import knows its copies by their values. It would take those of a later import from the same server for its own.
+ * @throws TribRefusal BAD_PLAN
+ */
+export function refuseOvertakenImport({ header }: JournalState, journals: () => readonly JournalState[]): void {
+  if (!header.plan.steps.some((step) => step.do === 'import-live')) return
+  const [sources, nodeIds] = [sourcesOf(header.plan), header.plan.nodes.map(({ nodeId }) => nodeId)]
+  const later = journals().find(({ header: { startedAt, plan }, outcome }) => {
+    return startedAt > header.startedAt && outcome !== 'rolled-back' && plan.nodes.some(({ nodeId }) => nodeIds.includes(nodeId)) && sourcesOf(plan).some((source) => sources.includes(source))
+  })
+  if (later !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] Operation ${later.header.operationId} has imported from the same server since, and the keys in the cluster are its own. Roll that one back first.`])
+}
+
+function sourcesOf({ steps }: OperationPlan): string[] {
+  return steps.flatMap((step) => {
+    if (step.do === 'import-keys') return [`${step.host}:${step.port} ${step.db}`]
+    if (step.do !== 'import-live') return []
+    const { host, port, db, sentinels } = step.source
+    return [`${host}:${port} ${db}`, ...(sentinels === undefined ? [] : [`${sentinels.name} ${db}`])]
+  })
+}

@@ -1,0 +1,73 @@
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { ImportProcess } from '../live-import/import-process.ts'
+import { namesIn, operationIn, sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
+import { fill, withServer } from './import-lab.ts'
+import { expectSuccess } from './move-lab.ts'
+
+const NAMES = Array.from({ length: 100 }, (_, i) => `{b}${i}`)
+const library = (name: string): string => `#!lua name=${name}\nredis.register_function('${name}', function() return 1 end)`
+
+/** An add-node that has failed, because the node had a library of its own. */
+async function failedAddNode() {
+  const { cluster, source } = await threePrimaries('redis-7.4', 1)
+  const spare = cluster.nodes[3]!
+  await Promise.all([spare.call('function', 'load', library('own')), source.call('function', 'load', library('common')), fill(source, NAMES, 'value')])
+  const operation = operationIn((await cluster.trib('add-node', cluster.address(3), cluster.address(0))).stderr)
+  await spare.call('function', 'flush')
+  return { cluster, source, spare, operation }
+}
+
+describe.skipIf(isKindMissing('redis-7.4', 'nodes that were put to another use'))('an operation that was left standing', () => {
+  it('does not merge the cluster with one that its node is in now', async () => {
+    const { cluster, source, spare, operation } = await failedAddNode()
+    expectSuccess(await cluster.trib('create', cluster.address(3), '--yes', '--wait'))
+    await fill(spare, NAMES, 'other')
+    const { code, stderr } = await cluster.trib('resume', operation)
+    expect([code, stderr, await sizesOf(source, spare)]).toEqual([1, expect.stringContaining('different clusters'), [100, 100]])
+  })
+
+  it('leaves its functions to a node that has joined since', async () => {
+    const { cluster, spare, operation } = await failedAddNode()
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0)))
+    expectSuccess(await cluster.trib('rollback', operation))
+    expect(await spare.text('function', 'list')).toContain('common')
+  })
+
+  it('does not take a node out that has got other slots', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 1)
+    await fill(source, namesIn(1300, 2000), 'value')
+    const growing = new ImportProcess(['grow', cluster.address(0), cluster.address(3), '--yes', '--throttle', '100'], cluster.journalFolder)
+    await until('keys arrive', async () => (await sizesOf(cluster.nodes[3]!))[0]! > 0, 30_000)
+    await growing.end('SIGINT')
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[3]!, '--ranges', '5000', '--yes'))
+    const { code, stderr } = await cluster.trib('rollback', growing.operation!)
+    expect([code, stderr]).toEqual([1, expect.stringContaining('stays in the cluster: 5000')])
+    expectSuccess(await cluster.trib('check', cluster.address(0)))
+  })
+
+  it('does not delete the keys of a later import', async () => {
+    const { cluster, server, live } = await withServer()
+    await fill(server, NAMES, 'value')
+    const first = live()
+    await first.says('now follows')
+    await first.end('SIGINT')
+    expect(await live('--replace', '--yes').end()).toBe(0)
+    const { code, stderr } = await cluster.trib('rollback', first.operation!)
+    expect([code, stderr, await sizesOf(cluster.nodes[0]!)]).toEqual([1, expect.stringContaining('Roll that one back first'), [100]])
+  })
+
+  it('as a plan, removes no node that has got slots, and names users that differ by now', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 1)
+    const [adding, removing] = ['adding', 'removing'].map((name) => join(cluster.journalFolder, name)) as [string, string]
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--dry-run', '--plan-out', adding))
+    await source.call('acl', 'setuser', 'app')
+    expect((await cluster.trib('add-node', cluster.address(0), '--plan', adding, '--yes')).stdout).toContain('ACL users differ')
+    expectSuccess(await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!, '--dry-run', '--plan-out', removing))
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[3]!, '--ranges', '7', '--yes'))
+    expect([(await cluster.trib('del-node', cluster.address(0), '--plan', removing, '--yes')).code, await slotsAt(cluster.nodes[3]!)]).toEqual([1, '7'])
+  })
+})
