@@ -13,6 +13,8 @@ export interface KeyPair {
 
 export function keyPair(kind: 'ed25519' | 'ecdsa'): KeyPair {
   const keys = kind === 'ecdsa' ? utils.generateKeyPairSync('ecdsa', { bits: 256 }) : utils.generateKeyPairSync('ed25519')
+  // About one in 400 of the Ed25519 keys that ssh2 generates is malformed.
+  if (utils.parseKey(keys.private) instanceof Error) return keyPair(kind)
   const publicBlob = publicBlobOf(keys.private)
   return { secret: keys.private, fingerprint: fingerprintOf(publicBlob), publicBlob }
 }
