@@ -41,6 +41,7 @@ export const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
   { reason: 'An import that left keys behind has failed.', where: /trib-rb\/17-import-copy$/, lines: [/^-exit 0$/, /^\+exit 1$/] },
   { reason: 'What redis-cli answered to DEL before the import is not looked at.', where: /trib-rb\/17b2-import-move$/, lines: [/^-0$/] },
   { reason: 'A backup holds payloads of DUMP in place of RDB files: no right to replicate is needed, and restore brings them into any layout.', where: /redis-cli\/18-backup$/, lines: [/^->>> Node <node \d> -> Saving RDB/, /^-(SYNC sent to master|Transfer finished)/, /^\+>>> Node <node \d> -> Saving keys/, /^\+\d+ keys written to /, /^[-+]\[OK\] Backup created into: /] },
+  { reason: 'A backup says how many keys its files have, so that restore notices one that was cut short.', where: /18b-backup-files$/, lines: [/^\+key-counts\.json$/] },
   { reason: 'The recording has a long listing and the text of nodes.json; ours names the files.', where: /18b-backup-files$/, lines: [/^-(total |[d-]rw|[[\] ])/, /^\+(keys-.*\.jsonl|nodes\.json)$/] },
   { reason: 'Who is not reachable is named with its id, in check and before every repair.', where: /redis-cli\/20/, lines: [/^-Could not connect to Redis at/, /^\+\[ERR\] Node <node \d> \(<id \d>\) is marked as failed \(FAIL\)\.$/] },
   { reason: 'The warning is the same in two lines.', where: /20b-fix-dead-refused$/, lines: [/^[-+]\*\*\* Fixing slots coverage with 1 unreachable masters is dangerous/, /^\+ {4}This can cause data loss/] },
