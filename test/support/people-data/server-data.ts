@@ -116,7 +116,11 @@ async function readTypesAndExpiries(connection: Redis, names: readonly Buffer[])
 async function completed(connection: Redis, name: Buffer, type: string, value: Reply | Error): Promise<Reply | Error> {
   if (!Array.isArray(value) || value.length === 0) return value
   const items = value as readonly Reply[]
-  if (type === 'array') return [...items, ...(await all(connection, [['ARNEXT', name]]))]
+  if (type === 'array') {
+    // ARNEXT says 0 of a key that has expired meanwhile.
+    const [next, count] = await all(connection, [['ARNEXT', name], ['EXISTS', name]])
+    return Number(count) === 0 ? null : [...items, next!]
+  }
   if (type !== 'vectorset') return value
   const told = await all(connection, (items as readonly Buffer[]).flatMap((element) => [['VEMB', name, element, 'RAW'], ['VGETATTR', name, element]]))
   // It has expired meanwhile.
