@@ -1,4 +1,4 @@
-import { fix } from '../subcommands/fix.ts'
+import { fix, needsRepair } from '../subcommands/fix.ts'
 import { seedOperand } from './arguments.ts'
 import * as option from './options.ts'
 import type { Subcommand } from './subcommand.ts'
@@ -17,7 +17,7 @@ export const fixCommand: Subcommand = {
       ask: session.isInteractive ? (question) => session.questions.ask(question) : undefined,
       withUnreachable: session.has('fix-with-unreachable-masters'),
     })
-    const isLeft = findings.some(({ code }) => code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE')
+    const isLeft = findings.some(needsRepair)
     return refusals.length === 0 && (!isLeft || session.has('dry-run')) ? 0 : 1
   },
 }

@@ -1,5 +1,6 @@
 import { carryOutSaved, type OperationPlan } from '../api.ts'
 import { checkCluster } from '../subcommands/check.ts'
+import { needsRepair } from '../subcommands/fix.ts'
 import { seedOperand, UsageError } from './arguments.ts'
 import { MOVE_OPTIONS, SIMULATE, SOURCE_LOGIN } from './options.ts'
 import { loadPlan } from './plan-file.ts'
@@ -19,7 +20,7 @@ export async function runSavedPlan(path: string, session: TribSession): Promise<
   const request = { ...session.changeRequest(seedOperand(args)), isDryRun: session.has('dry-run') || session.has('simulate') }
   const outcome = await carryOutSaved(plan, request)
   // A plan of fix has only one of its repairs.
-  return plan.kind === 'fix' && outcome === 'done' && (await checkCluster(request)).findings.some(({ code }) => code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE') ? 1 : 0
+  return plan.kind === 'fix' && outcome === 'done' && (await checkCluster(request)).findings.some(needsRepair) ? 1 : 0
 }
 
 /** Whoever gives one of these relies on the source keeping its keys. */

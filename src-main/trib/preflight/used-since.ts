@@ -63,7 +63,7 @@ export function refuseOvertakenImport({ header }: JournalState, journals: () => 
   const later = journals().find(({ header: { startedAt, plan }, outcome }) => {
     return startedAt > header.startedAt && outcome !== 'rolled-back' && plan.nodes.some(({ nodeId }) => nodeIds.includes(nodeId)) && sourcesOf(plan).some((source) => sources.includes(source))
   })
-  if (later !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] Operation ${later.header.operationId} has imported from the same server since, and the keys in the cluster are its own. Roll that one back first.`])
+  if (later !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] Operation ${later.header.operationId} has imported from the same server since, and the keys in the cluster are its own. Nothing was changed.`])
 }
 
 function sourcesOf({ steps }: OperationPlan): string[] {

@@ -82,9 +82,14 @@ async function repairAll(request: FixRequest): Promise<FixResult> {
   })
 }
 
+/** No repair brings back a node that is gone. */
+export function needsRepair({ code }: Finding): boolean {
+  return code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE'
+}
+
 /** Reports what the repairs did not mend, or what broke meanwhile. Nodes that are gone were named before. */
 function tellWhatIsLeft(findings: readonly Finding[], { onEvent }: FixRequest): void {
-  const left = findings.filter(({ code }) => code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE')
+  const left = findings.filter(needsRepair)
   if (left.length > 0) onEvent({ kind: 'step', text: 'Still wrong after the repair:' })
   for (const finding of left) onEvent({ kind: 'finding', ...finding })
 }

@@ -57,7 +57,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that were put to another use')
     await first.end('SIGINT')
     expect(await live('--replace', '--yes').end()).toBe(0)
     const { code, stderr } = await cluster.trib('rollback', first.operation!)
-    expect([code, stderr, await sizesOf(cluster.nodes[0]!)]).toEqual([1, expect.stringContaining('Roll that one back first'), [100]])
+    expect([code, stderr, await sizesOf(cluster.nodes[0]!)]).toEqual([1, expect.stringContaining('has imported from the same server since'), [100]])
   })
 
   it('as a plan, removes no node that has got slots, and names users that differ by now', async () => {
