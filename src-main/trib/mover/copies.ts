@@ -73,14 +73,15 @@ export async function reopenAtSuccessor({ sourceId, targetId }: Pick<SlotMove, '
 
 /**
  * Makes a replica that has taken the holder's place import the slots again. It has the copies, but doesn't know that their slots were open,
- * so nobody would find them.
+ * so nobody would find them. They are counted afterwards, because Redis 8.4 and later hide them until then.
  */
 async function importAgain(holder: TribNode, ownerId: string, slots: readonly number[]): Promise<void> {
   const { myself } = await holder.view()
   const known = new Set([...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)])
   const others = slots.filter((slot) => !known.has(slot))
+  await setEverySlot(holder, others, ['IMPORTING', ownerId])
   const counts = await countKeys(holder, others)
-  await setEverySlot(holder, others.filter((_, i) => counts[i]! > 0), ['IMPORTING', ownerId])
+  await setEverySlot(holder, others.filter((_, i) => counts[i] === 0), ['STABLE'])
 }
 
 class LeftCopies {

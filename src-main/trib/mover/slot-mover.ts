@@ -63,7 +63,7 @@ export class SlotMover {
   private isTargetTried = false
   private readonly sourceRun: string | undefined
   /** Slots that were partly moved before this began. */
-  private halfMoved: ReadonlySet<number> = new Set()
+  private halfMoved = new Set<number>()
   /** Slots of which the target may have copies that nobody can see. */
   private copied: readonly number[] = []
   private readonly unanswered = new Set<number>()
@@ -159,28 +159,31 @@ export class SlotMover {
    * them for copies later.
    */
   private async findHalfMoved(): Promise<void> {
-    const { slots } = this.move
-    const [{ myself }, counts] = await Promise.all([this.source.view(), countKeys(this.target, slots)])
-    this.halfMoved = new Set([...myself.migrating.map(({ slot }) => slot), ...slots.filter((_, i) => counts[i]! > 0)])
+    this.halfMoved = new Set((await this.source.view()).myself.migrating.map(({ slot }) => slot))
   }
 
-  private note(slots: readonly number[]): void {
-    const { touch } = this.context
-    const { true: halfMoved = [], false: whole = [] } = Object.groupBy(slots, (slot) => String(this.halfMoved.has(slot)) as 'true' | 'false')
-    if (halfMoved.length > 0) touch(halfMoved)
-    this.copied = whole
-    if (whole.length > 0) touch(whole, { copiesAt: this.move.targetId, ownerRun: this.sourceRun })
+  /**
+   * Notes the slots of which the target has no key: whatever it gets of them from now on are copies. It must be importing them, because
+   * Redis 8.4 and later hide stray keys until then.
+   */
+  private async noteCopies(slots: readonly number[]): Promise<void> {
+    const counts = await countKeys(this.target, slots)
+    for (const [i, slot] of slots.entries()) if (counts[i]! > 0) this.halfMoved.add(slot)
+    this.copied = slots.filter((slot) => !this.halfMoved.has(slot))
+    if (this.copied.length > 0) this.context.touch(this.copied, { copiesAt: this.move.targetId, ownerRun: this.sourceRun })
   }
 
   /** Does everything that comes before the source redirects clients, and opens those slots that can be copied. */
   private async begin(chunk: SlotChunk): Promise<BegunChunk> {
     const { slots, counts } = chunk
-    this.note(slots)
+    this.copied = []
+    this.context.touch(slots)
     const large = await this.refuseBig(chunk)
     const startedAt = performance.now()
     const owned = await this.import(slots)
     const begun = { chunk, owned, opened: new Set<number>(), importMs: performance.now() - startedAt }
     try {
+      await this.noteCopies(slots)
       await this.copier?.copy(slots.flatMap((slot, i) => (owned.has(slot) || large.has(slot) || this.halfMoved.has(slot) ? [] : [{ slot, keyCount: counts[i]! }])), begun.opened)
       await this.tryTarget(slots.filter((slot, i) => counts[i]! > 0 && !owned.has(slot) && !begun.opened.has(slot)))
     } catch (error) {

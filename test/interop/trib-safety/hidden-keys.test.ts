@@ -6,6 +6,7 @@ import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { SlotLab, KEYS, TAG } from '../trib-fix/slot-lab.ts'
+import { operationIn, slotsAt } from './filled-cluster.ts'
 import { ROUNDS } from './rounds.ts'
 
 const WHAT = 'keys that Redis hides'
@@ -89,6 +90,23 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isKindMissing('redis-8.6', W
     const fixed = await trib(lab, 'fix', '--yes')
     await lab.thaw()
     await expectAllReachable(lab, fixed)
+  })
+})
+
+describe.skipIf(isKindMissing('redis-8.8', WHAT))('stray keys at the target of a move', () => {
+  it.each(['resume', 'rollback'])('are not taken for copies by a %s', async (subcommand) => {
+    const lab = await startLab('redis-8.8')
+    const { cluster, slot } = lab
+    const [source, target] = cluster.nodes as [TestNode, TestNode]
+    await lab.open()
+    await lab.migrate(5)
+    await lab.stable('o', 'a')
+    // The move ends between the two halves of opening the slot.
+    await source.call('acl', 'setuser', 'default', '-cluster|setslot')
+    const stopped = await trib(lab, 'reshard', '--to', cluster.ids[1]!, '--ranges', String(slot), '--yes')
+    expect([stopped.code, await slotsAt(target)]).toEqual([1, expect.stringContaining(`[${slot}-<-`)])
+    await source.call('acl', 'setuser', 'default', '+cluster|setslot')
+    await expectAllReachable(lab, await cluster.trib(subcommand, operationIn(stopped.stderr)))
   })
 })
 

@@ -252,5 +252,6 @@ it('a replica that took over and imports a slot already is not told to again', a
   third.importing.set(SLOT, source.nodeId)
   for (const server of [source, third]) writeTexts(server, TAG, 3)
   await clear()
-  expect([third.db.size, third.heard.filter((command) => command.includes('SETSLOT'))]).toEqual([0, []])
+  expect([third.db.size, third.heard.filter((command) => command.includes(`SETSLOT ${SLOT} `))]).toEqual([0, []])
+  expect([...third.importing.keys()]).toEqual([SLOT])
 })

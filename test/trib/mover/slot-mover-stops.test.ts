@@ -29,7 +29,7 @@ describe('a move that is stopped', () => {
     expect(slotsOf(cluster, slots)).toEqual({ atSource: slots.slice(64), atTarget: slots.slice(0, 64), open: [] })
     expect(new Map([...cluster.target.keys(), ...cluster.source.keys()])).toEqual(keys)
     expect(cluster.source.keysIn(68)).toHaveLength(keys.size / 2)
-    expect(cluster.touched.map((one) => one.slots)).toEqual([slots.slice(0, 64), slots.slice(64)])
+    expect(cluster.touched.filter(({ copies }) => copies === undefined).map((one) => one.slots)).toEqual([slots.slice(0, 64), slots.slice(64)])
   })
 
   it('closes the slots of which no key has moved yet', async () => {
@@ -102,7 +102,7 @@ describe('a target whose memory is full', () => {
     expect(await cluster.refusal(SLOTS, BY_MIGRATE)).toMatchObject(REFUSAL)
     expect(slotsOf(cluster)).toEqual({ atSource: SLOTS, atTarget: [], open: [] })
     expect(cluster.source.keys()).toEqual(keys)
-    expect(cluster.touched).toHaveLength(1)
+    expect(cluster.touched.map((one) => one.slots)).toEqual([SLOTS, SLOTS])
   })
 
   it('keeps slots open that were half moved before: clients are sent there for their keys', async () => {
@@ -195,7 +195,7 @@ describe('a source that is lost', () => {
     expect(cluster.source.keys()).toEqual(keys)
     expect(cluster.target.keys()).toEqual(new Map())
     const copies = { copiesAt: cluster.target.nodeId, ownerRun: '1' }
-    expect(cluster.touched).toEqual([{ slots: SLOTS, copies }, { slots: SLOTS, copies: { ...copies, unanswered: [[2, 2]] } }, CLEARED])
+    expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: SLOTS, copies }, { slots: SLOTS, copies: { ...copies, unanswered: [[2, 2]] } }, CLEARED])
   })
 
   it('while it sends a key has it no longer, if the target has it', async () => {
@@ -244,7 +244,7 @@ it('slots without an answer are journalled as ranges, in whichever order they we
   cluster.source.when(/^EVAL/, () => SILENCE, 2)
   cluster.source.when(/^EVAL/, () => LOST)
   await cluster.refusal([3, 1, 2])
-  expect([cluster.touched[1]!.copies, cluster.target.keys().size]).toMatchObject([{ unanswered: [[1, 3]] }, 0])
+  expect([cluster.touched[2]!.copies, cluster.target.keys().size]).toMatchObject([{ unanswered: [[1, 3]] }, 0])
 })
 
 it('a move that is stopped tells of a failure in its last slots, and not of a safe point', async () => {

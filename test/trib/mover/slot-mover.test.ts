@@ -39,13 +39,13 @@ describe.each([['copied', {}], ['by MIGRATE', { batchKeys: 7 }]] as const)('slot
     expect(cluster.meter.progress()).toMatchObject({ slotsDone: 3, slotCount: 3, keysDone: 2 * count, keyCount: 2 * count })
   })
 
-  it('are noted in the journal before anything changes, with the node that may have copies of them', async () => {
+  it('are noted in the journal before anything changes, and the node that may have copies of them before it gets any', async () => {
     const cluster = start()
     cluster.fill([2])
-    let noted: unknown
-    cluster.target.when(/IMPORTING/, () => void (noted = structuredClone(cluster.touched)))
+    const noted: unknown[] = []
+    for (const command of [/IMPORTING/, /RESTORE/]) cluster.target.when(command, () => void noted.push(structuredClone(cluster.touched)))
     await cluster.move(SLOTS, settings)
-    expect(noted).toEqual([{ slots: SLOTS, copies: { copiesAt: cluster.target.nodeId, ownerRun: '1' } }])
+    expect(noted).toEqual([[{ slots: SLOTS }], [{ slots: SLOTS }, { slots: SLOTS, copies: { copiesAt: cluster.target.nodeId, ownerRun: '1' } }]])
   })
 
   it('are open at the target before the source sends clients there, and its own before the source gives them up', async () => {
@@ -122,7 +122,7 @@ describe('slots that change together', () => {
     source.when(/COUNTKEYSINSLOT 0$/, take(5000))
     target.when(/SETSLOT 0 NODE/, take(700))
     await cluster.move(slots, { batchKeys: 10 })
-    expect(cluster.touched.map((one) => one.slots.length).slice(0, 3)).toEqual([64, 64, 16])
+    expect(cluster.touched.filter(({ copies }) => copies === undefined).map((one) => one.slots.length).slice(0, 3)).toEqual([64, 64, 16])
   })
 })
 
@@ -137,7 +137,7 @@ describe('a move that was cut off, when it is gone on with', () => {
     source.keys().delete(moved!)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
-    expect(cluster.touched).toEqual([{ slots: [2] }, { slots: [1, 3], copies: { copiesAt: target.nodeId, ownerRun: '1' } }])
+    expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: [1, 3], copies: { copiesAt: target.nodeId, ownerRun: '1' } }])
   })
 
   it.each(['is open, though no key has gone yet', 'is closed, but the target has a key of it'])('never notes copies for a slot that %s', async (state) => {
