@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { RespValue } from '../../engine/resp/reply-value.ts'
 import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -20,17 +21,27 @@ const warned = new WeakSet<TribNode>()
  */
 export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[], onEvent: TribListener): Promise<void> {
   if (keys.length === 0 || !(await mayHaveExpiries(node))) return
-  const ttls = await node.sendAll(keys.map((key) => ['PTTL', key]), PATIENT_MS)
+  const ttls = await sendToHolder(node, keys.map((key) => ['PTTL', key]))
   // Half a year to spare, so that keys which were shortened before are left alone.
   const mostMs = BigInt(LATEST_END_MS) - BigInt(Date.now()) + 15_000_000_000n
   const far = keys.filter((_, i) => ttls[i]!.type === 'integer' && ttls[i]!.value > mostMs)
   if (far.length === 0) return
-  const replies = await node.sendAll(far.map((key) => ['PEXPIREAT', key, String(LATEST_END_MS)]), PATIENT_MS)
+  const replies = await sendToHolder(node, far.map((key) => ['PEXPIREAT', key, String(LATEST_END_MS)]))
   for (const [i, reply] of replies.entries()) {
     if (reply.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] Key ${keyText(far[i]!)} at ${node.name} expires so late that MIGRATE would lose it, and that could not be changed: ${reply.message}`])
   }
   if (!warned.has(node)) onEvent({ kind: 'warning', text: `Keys at ${node.name}, such as ${keyText(far[0]!)}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.` })
   warned.add(node)
+}
+
+/** A node that only imports the slot of a key answers after ASKING. */
+async function sendToHolder(node: TribNode, commands: readonly Bytes[][]): Promise<RespValue[]> {
+  const replies = await node.sendAll(commands, PATIENT_MS)
+  const redirected = replies.flatMap((reply, i) => (reply.type === 'error' && reply.message.startsWith('MOVED') ? [i] : []))
+  if (redirected.length === 0) return replies
+  const asked = await node.sendAll(redirected.flatMap((i) => [['ASKING'], commands[i]!]), PATIENT_MS)
+  for (const [at, i] of redirected.entries()) replies[i] = asked[2 * at + 1]!
+  return replies
 }
 
 async function mayHaveExpiries(node: TribNode): Promise<boolean> {

@@ -19,6 +19,7 @@ import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
+import { commandFailed } from '../mover/slot-commands.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
@@ -223,6 +224,7 @@ class ImportRun {
       const reply = await source.send(migrateCommand({ target, keys: [key], timeoutMs, copy: true, credentials }), settings.migrateTimeoutMs * 2)
       await refuseMisdirection(source, await nodes.get(ownerId), key, reply)
       if (replyBytes(reply) === 'NOKEY') continue
+      if (reply.type === 'error' && reply.message.startsWith('IOERR')) throw commandFailed(source, 'MIGRATE', reply)
       this.reachedIds.add(ownerId)
       if (replyBytes(reply) === 'OK') copied.add(key)
     }

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keepAside } from '../backup/keep-aside.ts'
+import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { migrationAddress } from '../mover/migration-address.ts'
 import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
@@ -27,7 +28,8 @@ export const settleKey: StepSpec<SettleKeyStep> = {
   undo: async () => undefined, // The user has decided, and the other value is in the file.
 }
 
-async function overwrite(holder: TribNode, owner: TribNode, key: Bytes, { ownerId, database }: SettleKeyStep, { settings, access }: StepContext): Promise<void> {
+async function overwrite(holder: TribNode, owner: TribNode, key: Bytes, { ownerId, database }: SettleKeyStep, { settings, access, onEvent }: StepContext): Promise<void> {
+  await shortenFarExpiries(holder, [key], onEvent)
   const target = await migrationAddress(holder, owner, ownerId)
   const reply = await holder.send(migrateCommand({ target, db: database, keys: [key], timeoutMs: settings.migrateTimeoutMs, replace: true, credentials: access.credentials }), PATIENT_MS)
   if (reply.type === 'error') throw commandFailed(holder, 'MIGRATE', reply)

@@ -32,6 +32,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'the greatest expiry time'))('keys wi
     await expectAll(cluster.nodes[0]!)
   })
 
+  it('are brought to their owner from a node that does not serve their slot', async () => {
+    const { cluster } = await withServer()
+    const [owner, stray] = cluster.nodes as [TestNode, TestNode]
+    // The node with the most keys gets the slot.
+    await fill(owner, [...NAMES, '{b}'].map((name) => `${name}:own`), 'value')
+    await stray.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
+    for (const name of NAMES) await stray.callAsking('set', name, 'value', 'pxat', '9223372036854775807')
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
+    expect(await sizesOf(owner, stray)).toEqual([6001, 0])
+  })
+
   it('are backed up and restored', async () => {
     const { cluster } = await withServer()
     const [node, folder] = [cluster.nodes[0]!, join(cluster.journalFolder, 'backup')]
