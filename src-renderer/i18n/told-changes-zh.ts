@@ -190,6 +190,7 @@ const REFUSALS: readonly Rule[] = [
   [/^Node (\S+) would lose function libraries with its last slot that none of the receiving nodes has: (.+?)\.\s+Load.*$/s, (node, names) => `${node} 交出最后一个槽时会丢失这些函数库，而接收节点都没有它们：${names}。请先在接收节点上加载，或将其删除。`],
   [/^Node (\S+) (?:has|may have) keys in database (\d+), which this user may not select\..*$/s, (node, database) => `${node} 的数据库 ${database} 中可能有键，而此用户无权选择它。请使用可访问所有数据库的用户。`],
   [/^Node (\S+) has only (.+) left under maxmemory, and would evict.*$/s, (node, free) => `${node} 距 maxmemory 只剩 ${free}，继续下去会淘汰键。请调高 maxmemory。`],
+  [/^Node (\S+) would become a replica of (\S+) and exit: it lacks modules for its keys of type (\S+)\..*$/s, (node, primary, type) => `${node} 将成为 ${primary} 的副本并因此退出：它缺少加载 ${type} 类型的键所需的模块。请先在该节点加载这些模块。`],
   [/^Replica (\S+) cannot load keys from (\S+)\. .*$/s, (node, source) => `副本 ${node} 无法加载来自 ${source} 的键，故障转移时会丢失它们。请先升级它。`],
   [/^Replica (\S+) lacks at least (\d+) key\(s\) of its master.*$/s, (node, count) => `副本 ${node} 虽已连接，却至少缺少主节点的 ${count} 个键。请让它重新全量同步。`],
   [/^Replica (\S+) holds more than its maxmemory of (.+?B)\..*$/s, (node, limit) => `副本 ${node} 的数据已超过它的 maxmemory（${limit}）。成为主节点后，它会淘汰键或拒绝写入。`],

@@ -66,7 +66,7 @@ function drawSetting(seed: number): Setting {
   const versions = drawVersions(seed, chance(seed, 1))
   // A repair may bring keys either way.
   const operation = drawOperation(chance(seed, 2), isLoadable(versions) && isLoadable(reversed(versions)) ? [] : ['fix'])
-  return { versions, operation, replicas: drawReplicas(chance(seed, 7), operation), memoryLimit: drawMemoryLimit(chance(seed, 8), operation), strays: drawStrays(chance(seed, 9), operation, versions) }
+  return { versions, operation, replicas: drawReplicas(chance(seed, 7), operation, versions), memoryLimit: drawMemoryLimit(chance(seed, 8), operation), strays: drawStrays(chance(seed, 9), operation, versions) }
 }
 
 /** Not those that cost keys whatever trib does. */

@@ -1,5 +1,5 @@
 import type { Seeded } from '../fuzz/seeded.ts'
-import { isLoadable, reversed, UPGRADES, type Versions } from '../support/kind-data.ts'
+import { exitsAsReplica, isLoadable, reversed, UPGRADES, type Versions } from '../support/kind-data.ts'
 import { ALL_REAL_KINDS, type ServerKind } from '../support/server-kinds.ts'
 import type { DrawnOperation } from './drawn-operation.ts'
 
@@ -34,7 +34,9 @@ export function drawVersions(seed: number, random: Seeded): Versions {
   return { from: kind, to: kind }
 }
 
-export function drawReplicas(random: Seeded, { name }: DrawnOperation): Replicas {
+export function drawReplicas(random: Seeded, { name }: DrawnOperation, versions: Versions): Replicas {
+  // Such a replica exits in its first sync, whatever trib does, unless that comes before the keys.
+  if (name === 'failover' && exitsAsReplica(versions)) return 'synced'
   return random.pick<Replicas>(name === 'failover' ? ['synced', 'delayed', 'locked out'] : ['none', 'none', 'none', 'none', 'synced', 'synced', 'synced', 'synced', 'delayed', 'locked out'])
 }
 

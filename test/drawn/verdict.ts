@@ -11,7 +11,7 @@ import type { DrawnCluster } from './drawn-cluster.ts'
 const REST_MS = 15_000
 /** Each look starts a program. */
 const BETWEEN_CHECKS_MS = 700
-const DOWN_LINK = /^\[WARNING\] (The link of replica|Replica \S+ does not have the data)/
+const CANNOT_FOLLOW = /^\[WARNING\] (The link of replica|Replica \S+ (does not have the data|has failed to run))/
 
 /** What is wrong once an operation has ended; nothing where all is well. */
 export interface Verdict {
@@ -50,7 +50,7 @@ export async function findHiddenKeys(cluster: DrawnCluster): Promise<string[]> {
 export async function disagreements({ versions }: Draw, cluster: DrawnCluster, check: (address: string) => Promise<Finished>): Promise<string[]> {
   const address = cluster.places.addresses[1]!
   // A node that has become the replica of one whose data it can't load is rightly named.
-  const mayLinkBeDown = !isLoadable(versions) || !isLoadable(reversed(versions))
+  const mayNotFollow = !isLoadable(versions) || !isLoadable(reversed(versions))
   const tools: readonly [string, () => Promise<Finished>][] = [
     [`${cliProgram(versions.to).split('/').at(-1)!} --cluster check`, () => run(cliProgram(versions.to), ['--cluster', 'check', address])],
     ['trib check', () => check(address)],
@@ -63,7 +63,7 @@ export async function disagreements({ versions }: Draw, cluster: DrawnCluster, c
       const { code, stdout, stderr } = await ask()
       last = stdout + stderr
       const findings = last.split('\n').filter((line) => /\[(ERR|WARNING)\]/.test(line))
-      return findings.length === 0 ? code === 0 : mayLinkBeDown && findings.every((line) => DOWN_LINK.test(line))
+      return findings.length === 0 ? code === 0 : mayNotFollow && findings.every((line) => CANNOT_FOLLOW.test(line))
     }, REST_MS).catch(() => false)
     if (!agrees) found.push(`${name}: ${last.split('\n').filter((line) => /\[(ERR|WARNING)\]|\*\*\*/.test(line)).join(' / ') || last.slice(-500)}`)
   }

@@ -47,6 +47,11 @@ export function isLoadable({ from, to }: Versions): boolean {
   return isKnown && (NEW_TYPES[from] ?? []).every((type) => NEW_TYPES[to]?.includes(type))
 }
 
+/** Whether the one reads the other's RDB up to a key of a module that it lacks, and exits there. */
+export function exitsAsReplica(versions: Versions): boolean {
+  return DUMP_VERSIONS[versions.from] === DUMP_VERSIONS[versions.to] && !isLoadable(versions)
+}
+
 /** All that a server can hold, as options of `drawPeopleKeys`. */
 export function newestData(kind: ServerKind): { readonly hasFieldExpiry: boolean; readonly newTypes: readonly NewType[] } {
   return { hasFieldExpiry: expiresFields(kind), newTypes: NEW_TYPES[kind] ?? [] }

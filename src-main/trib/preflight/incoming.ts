@@ -12,7 +12,7 @@ import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
-import { areAlike, MOST_PAYLOAD_BYTES, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
+import { isLikeItsPrimary, MOST_PAYLOAD_BYTES, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
 import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, unknownRoom, type Room } from './room.ts'
 
 /** What one primary would be sent. */
@@ -108,7 +108,7 @@ export class IncomingKeys {
   async refuseUnfit(sourceName: string, { settings, onEvent }: { readonly settings?: MoveSettings | undefined; readonly onEvent: TribListener }): Promise<void> {
     for (const [owner, { payloads, room, sizeBytes }] of this.shares) {
       await refuseUnreadable(owner, [...payloads.values()], sourceName)
-      for (const replica of this.owners.replicasOf(owner)) if (!(await areAlike(replica, owner))) await refuseUnreadableAtReplica(replica, [...payloads.values()], sourceName)
+      for (const replica of this.owners.replicasOf(owner)) if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)
       const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(owner.name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
       if (warning !== undefined) onEvent({ kind: 'warning', text: warning })
     }

@@ -6,13 +6,15 @@ import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { readNodeKeys } from '../node-keys.ts'
+import { settingOf } from '../node-settings.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseForbiddenKeys } from './key-rights.ts'
-import { areAlike, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
+import { refuseReplicaWithoutModules } from './module-keys.ts'
+import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
 import { refuseWithoutDisk, replicasToWrite } from './takes-writes.ts'
 
@@ -122,18 +124,21 @@ async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promi
 async function checkReplicas({ source, target, slots, targetReplicas }: ComingMove): Promise<Finding> {
   for (const replica of targetReplicas) {
     await refuseMissingDatabases(source, replica)
-    if ((await areAlike(replica, source)) || (await areAlike(replica, target))) continue
+    if ((await isLikeItsPrimary(replica, source)) || (await isLikeItsPrimary(replica, target))) continue
     const counts = countsBySlot(slots, await countKeys(source, slots))
-    if (counts.size > 0) await refuseUnreadableAtReplica(replica, await payloadsOf(source, counts), source.name)
+    if (counts.size > 0) await refuseUnreadableAtReplica(replica, target, await payloadsOf(source, counts), source.name)
   }
   return {}
 }
 
-/** A primary that gives away its last slot becomes a replica, and drops its own libraries. */
+/** A primary that gives away its last slot becomes a replica of the receiver, and drops its own libraries. */
 async function checkLastSlot(source: TribNode, moves: readonly ComingMove[]): Promise<Finding> {
   const leaving = new Set(moves.flatMap(({ slots }) => slots))
   const owned = slotsOf((await source.view()).myself.slotRanges)
   if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return {}
+  if ((await settingOf(source, 'cluster-allow-replica-migration')) !== 'no') {
+    await refuseReplicaWithoutModules(source, moves.at(-1)!.target, 'set cluster-allow-replica-migration to no at this node and its replicas')
+  }
   const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
   if (own === undefined) return { warning: `This user may not list function libraries. Any that only ${source.name} has are lost with its last slot.` }
   const only = [...own].filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code)).map(([name]) => name)

@@ -2,6 +2,7 @@ import type { ClusterView } from '../cluster-view.ts'
 import { refuseMissingDatabases } from '../databases.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { connectAll, type TribAccess } from '../trib-node.ts'
+import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 
 /**
@@ -19,6 +20,7 @@ export async function preflightNewReplicas({ steps, nodes }: OperationPlan, view
     for (const { nodeId, primaryId } of changes) {
       const [replica, primary] = [members.get(nodeId) ?? newcomers[joining.findIndex((node) => node.nodeId === nodeId)]!, members.get(primaryId)!]
       await refuseMissingDatabases(primary, replica)
+      await refuseReplicaWithoutModules(replica, primary, 'choose another primary')
       if ((await areAlike(replica, primary)) || (await loadsAtReplica(replica, await payloadsOf(primary, new Map())))) continue
       warnings.push(`Replica ${replica.name} is older than ${primary.name}, and will not be able to sync with it until it is updated.`)
     }

@@ -32,6 +32,7 @@ const UNREADABLE = /payload version|Bad data format/
 const LAST_VERSION_WITHOUT_FUNCTIONS = 9
 const LAST_SHARED_VERSION = 11
 const FIRST_VALKEY_VERSION = 80
+const MODULE_TYPE_BYTE = 7
 
 /**
  * A payload of each type in a sample of a node's keys. Without any, a string as the node would dump it.
@@ -129,10 +130,20 @@ export async function loadsAtReplica(replica: TribNode, payloads: readonly Paylo
   return payloads.every(({ dump }) => isReadable(versionOf(dump)))
 }
 
+export function isOfModule({ dump }: Payload): boolean {
+  return dump.charCodeAt(0) === MODULE_TYPE_BYTE
+}
+
+/** Whether a replica can load all that its primary can. @throws ConnectFailure */
+export async function isLikeItsPrimary(replica: TribNode, primary: TribNode): Promise<boolean> {
+  return (await areAlike(replica, primary)) && ((await modulesLacking(primary, replica)) ?? []).length === 0
+}
+
 /** @throws TribRefusal TARGET_REFUSES, ConnectFailure */
-export async function refuseUnreadableAtReplica(replica: TribNode, payloads: readonly Payload[], sourceName: string): Promise<void> {
-  if (await loadsAtReplica(replica, payloads)) return
-  throw new TribRefusal('TARGET_REFUSES', [`[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`, '      It is older than the source: update it first, or choose another target.'])
+export async function refuseUnreadableAtReplica(replica: TribNode, primary: TribNode, payloads: readonly Payload[], sourceName: string): Promise<void> {
+  const lacksModules = payloads.some(isOfModule) && ((await modulesLacking(primary, replica)) ?? []).length > 0
+  if (!lacksModules && (await loadsAtReplica(replica, payloads))) return
+  throw new TribRefusal('TARGET_REFUSES', [`[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`, `      It ${lacksModules ? 'lacks modules that its primary has' : 'is older than the source'}: update it first, or choose another target.`])
 }
 
 /** The names of the modules that the source has loaded and the target has not. Undefined if one of them doesn't say. @throws ConnectFailure */
