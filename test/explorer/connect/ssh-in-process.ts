@@ -11,11 +11,12 @@ export interface KeyPair {
   readonly publicBlob: Buffer
 }
 
-export function keyPair(kind: 'ed25519' | 'ecdsa'): KeyPair {
-  const keys = kind === 'ecdsa' ? utils.generateKeyPairSync('ecdsa', { bits: 256 }) : utils.generateKeyPairSync('ed25519')
+export function keyPair(kind: 'ed25519' | 'ecdsa', passphrase?: string): KeyPair {
+  const locked = passphrase === undefined ? undefined : { passphrase, cipher: 'aes256-cbc', rounds: 1 }
+  const keys = kind === 'ecdsa' ? utils.generateKeyPairSync('ecdsa', { bits: 256, ...locked }) : utils.generateKeyPairSync('ed25519', locked)
   // About one in 400 of the Ed25519 keys that ssh2 generates is malformed.
-  if (utils.parseKey(keys.private) instanceof Error) return keyPair(kind)
-  const publicBlob = publicBlobOf(keys.private)
+  if (utils.parseKey(keys.private, passphrase) instanceof Error) return keyPair(kind, passphrase)
+  const publicBlob = publicBlobOf(keys.private, passphrase)
   return { secret: keys.private, fingerprint: fingerprintOf(publicBlob), publicBlob }
 }
 

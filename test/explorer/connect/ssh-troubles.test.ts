@@ -1,11 +1,11 @@
 import { createServer, type AddressInfo, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import ssh2, { type AuthContext, type ServerChannel } from 'ssh2'
+import type { AuthContext, ServerChannel } from 'ssh2'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { SshTunnel, type TunnelSettings } from '../../../src-main/explorer/connect/ssh-tunnel.ts'
 import { nodeAt } from '../memory-nodes.ts'
-import { keyPair, publicBlobOf, SshInProcess, type SshRules } from './ssh-in-process.ts'
+import { keyPair, SshInProcess, type SshRules } from './ssh-in-process.ts'
 
 const HOST_KEY = keyPair('ed25519')
 const NODE = nodeAt(6379)
@@ -35,8 +35,8 @@ describe('logging in to an SSH server', () => {
   })
 
   it('opens a key with its passphrase, and says so without it', async () => {
-    const { private: privateKey } = ssh2.utils.generateKeyPairSync('ed25519', { passphrase: 'dolmen', cipher: 'aes256-cbc', rounds: 1 })
-    const login = byKey(publicBlobOf(privateKey, 'dolmen'))
+    const { secret: privateKey, publicBlob } = keyPair('ed25519', 'dolmen')
+    const login = byKey(publicBlob)
     const reached = await (await tunnelTo({ login }, { privateKey, passphrase: 'dolmen' })).forward(NODE, 5000)
     expect(reached.destroyed).toBe(false)
     for (const passphrase of [undefined, 'menhir']) await expect((await tunnelTo({ login }, { privateKey, passphrase })).forward(NODE, 5000)).rejects.toMatchObject({ reason: 'tunnel' })
