@@ -20,7 +20,7 @@ export function explainingHazard(draw: Draw, subcommand: string, error: string, 
   const isRollback = subcommand === 'rollback'
   const isDrawn: Readonly<Record<Hazard, boolean>> = {
     'stray keys': draw.strays !== undefined,
-    'missing module': exitsAsReplica(reversed(draw.versions)),
+    'missing module': exitsAsReplica(isRollback ? draw.versions : reversed(draw.versions)),
     'unloadable': !isLoadable(isRollback ? reversed(draw.versions) : draw.versions),
     'no room': draw.memoryLimit?.isTight === true,
     'unsynced replica': draw.operation.name === 'failover' && isUnsynced(draw.replicas),

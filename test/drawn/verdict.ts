@@ -31,7 +31,7 @@ export async function findOpenSlots(cluster: DrawnCluster): Promise<string[]> {
   const open: string[] = []
   for (const node of cluster.living()) {
     if (node === cluster.standalone) continue
-    const own = (await node.text('cluster', 'nodes')).split('\n').find((line) => line.includes('myself'))
+    const own = (await until(`node ${node.port} has loaded its data`, () => node.text('cluster', 'nodes'))).split('\n').find((line) => line.includes('myself'))
     for (const [slot] of own?.matchAll(/\[\d+-[<>]-\w+\]/g) ?? []) open.push(`node ${node.port}: ${slot}`)
   }
   return open

@@ -93,6 +93,7 @@ async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Read
   const reply = await node.send(['FUNCTION', 'RESTORE', emptyString(version).dump], PATIENT_MS)
   const message = reply.type === 'error' ? reply.message : ''
   if (UNREADABLE.test(message)) return { type, reply: message }
+  if (isOfModule({ type, dump }) && (await moduleNames(node))?.length === 0) return { type, reply: 'it has no modules' }
   return message.includes('not a function') ? 'readable' : 'unknown'
 }
 
@@ -148,9 +149,14 @@ export async function refuseUnreadableAtReplica(replica: TribNode, primary: Trib
 
 /** The names of the modules that the source has loaded and the target has not. Undefined if one of them doesn't say. @throws ConnectFailure */
 export async function modulesLacking(source: TribNode, target: TribNode): Promise<Bytes[] | undefined> {
-  const [own, there] = await Promise.all([source, target].map(async (node) => replyItems(await node.send(['MODULE', 'LIST']))?.map((module) => replyBytes(fieldMap(module).get('name')) ?? '')))
+  const [own, there] = await Promise.all([source, target].map(moduleNames))
+  return there === undefined ? undefined : own?.filter((name) => !there.includes(name))
+}
+
+async function moduleNames(node: TribNode): Promise<Bytes[] | undefined> {
+  const names = replyItems(await node.send(['MODULE', 'LIST']))?.map((module) => replyBytes(fieldMap(module).get('name')) ?? '')
   // Valkey lists its script engine, which has no type of key.
-  return there === undefined ? undefined : own?.filter((name) => name !== 'lua' && !there.includes(name))
+  return names?.filter((name) => name !== 'lua')
 }
 
 /** Whether two nodes run the same release, and so read each other's payloads. @throws ConnectFailure */

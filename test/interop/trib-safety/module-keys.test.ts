@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
@@ -15,6 +16,13 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT) || isKindMissing('redis-8', WHA
     await source.call(...VECTOR)
     expect(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--slave', '--master-id', cluster.ids[0]!)).toMatchObject(WOULD_EXIT)
     expect(await source.text('cluster', 'info')).toContain('cluster_known_nodes:3')
+  })
+
+  it('does not join as a shard that would get such keys', async () => {
+    const { cluster, source } = await threePrimaries(['redis-8', 'redis-8', 'redis-8', 'redis-7.4'], 1)
+    await source.call('vadd', `{${tagOfSlot(0)}}`, ...VECTOR.slice(2))
+    const grown = await cluster.trib('grow', cluster.address(0), cluster.address(3), '--replicas', '0', '--yes')
+    expect([grown, await source.text('cluster', 'info')]).toMatchObject([{ code: 1, stderr: expect.stringContaining('it has no modules') }, expect.stringContaining('cluster_known_nodes:3')])
   })
 
   it('gives its last slot to one only if it stays a primary', async () => {
