@@ -17,7 +17,7 @@ const DOWN_MS = 3000
 /** A replica that cannot load what it gets asks for it again and again. Each of a primary's replicas may need this many syncs. */
 const SYNCS_PER_REPLICA = 2
 
-interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
+interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal' | 'verification'> {
   /** How the replica is about to take over; plain if absent. */
   readonly mode?: FailoverStep['mode'] | undefined
 }
@@ -53,13 +53,13 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
  * @throws TribRefusal, ConnectFailure
  */
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
-  const { mode = 'plain', allowsEviction, onEvent } = context
+  const { mode = 'plain', allowsEviction } = context
   await refuseUnsyncedReplica(replica, primary, context)
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal
-    onEvent({ kind: 'warning', text: refusal.lines[0]!.replace('[ERR] ', '') })
+    warnOfLoss(refusal.lines[0]!.replace('[ERR] ', ''), context)
   }
 }
 
@@ -72,7 +72,7 @@ async function replicaCountOf(primary: TribNode): Promise<number> {
   return Math.max(1, lines.filter(({ primaryId }) => primaryId === myself.nodeId).length)
 }
 
-async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undefined, { onEvent }: SyncContext): Promise<void> {
+async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undefined, context: SyncContext): Promise<void> {
   const asked = primary === undefined ? undefined : await Promise.all([readReplicaLink(replica, primary), keyCountOf(primary)]).catch(unanswered)
   const [link, keyCount = 0] = asked ?? []
   if (link?.state === 'synced') return
@@ -80,8 +80,14 @@ async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undef
   if (holding !== 'keys' && keyCount > 0) {
     throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`, `      ${LINK_ADVICE}`])
   }
-  if (link !== undefined) onEvent({ kind: 'warning', text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.` })
-  else if (holding === 'never-synced') onEvent({ kind: 'warning', text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.` })
+  if (link !== undefined) warnOfLoss(`Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.`, context)
+  else if (holding === 'never-synced') warnOfLoss(`Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.`, context)
+}
+
+/** Counts don't show older values, so the operation must not end as verified. A plan has no verification yet. */
+function warnOfLoss(text: string, { verification, onEvent }: SyncContext): void {
+  if (verification === undefined) onEvent({ kind: 'warning', text })
+  else verification.doubt(text)
 }
 
 /** A primary that has stopped answering is what forced failovers are for. */

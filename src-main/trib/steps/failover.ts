@@ -42,6 +42,7 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
   if (primaryId === undefined) return
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
   await refuseUnfitSuccessor(node, primary.status === 'fulfilled' ? primary.value : undefined, mode, context)
+  if (mode === 'takeover' && primary.status === 'rejected') context.verification?.doubt(`The master of ${node.name} does not answer. Writes that it has not passed on cannot be counted, and will be lost.`)
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))
@@ -59,10 +60,10 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
  * @param primary undefined if there is no connection to it
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal, settings }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings'>>): Promise<void> {
+export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal, settings, verification }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings' | 'verification'>>): Promise<void> {
   const doubted = primary === undefined && (await replicaHolding(replica)) !== 'keys' ? await connectToPrimaryOf(replica, access) : undefined
   try {
-    await refuseUnfitReplica(replica, primary ?? doubted, { onEvent, signal, mode, allowsEviction: settings?.allowsEviction === true })
+    await refuseUnfitReplica(replica, primary ?? doubted, { onEvent, signal, verification, mode, allowsEviction: settings?.allowsEviction === true })
   } finally {
     doubted?.close()
   }

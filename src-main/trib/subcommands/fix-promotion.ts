@@ -15,6 +15,7 @@ import { replicaHolding } from '../replica-link.ts'
 const ELECTION_MS = 4000
 const RISK = 'writes the master acknowledged in its last moments and had not passed on are lost.'
 const STALE_RISK = 'all writes since the replica lost its link are lost, even if the master returns.'
+const TAKEOVER_RISK = 'if the other masters are only cut off from here, all writes that this master has taken since are lost when they meet again.'
 const EMPTY_RISK = 'all keys of that master are lost, even if it returns.'
 
 interface PromotionRequest extends ChangeRequest {
@@ -22,7 +23,7 @@ interface PromotionRequest extends ChangeRequest {
 }
 
 /**
- * Makes replicas primaries if their own primary is gone: with FORCE while most primaries are there to vote, else with TAKEOVER.
+ * Makes replicas primaries if their own primary is gone: with FORCE while most primaries are there to vote, else with TAKEOVER if the user allows that.
  * @returns how many
  */
 export async function promoteReplicas(view: ClusterView, request: PromotionRequest): Promise<number> {
@@ -30,6 +31,7 @@ export async function promoteReplicas(view: ClusterView, request: PromotionReque
   const later = await afterElection(view, request)
   try {
     await refuseServingPrimaries(later, orphansOf(later))
+    if (orphansOf(later).length > 0 && request.withUnreachable !== true) refuseMinority(later)
     let count = 0
     for (const { line: dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(later, dead, replicas, request), request)
     return count
@@ -91,13 +93,27 @@ async function afterElection(view: ClusterView, request: ChangeRequest): Promise
   }
 }
 
+function primariesIn({ loaded, missing }: ClusterView): { readonly voters: number; readonly lost: number } {
+  const voters = loaded.filter(({ myself }) => myself.role !== 'replica' && myself.slotRanges.length > 0).length
+  return { voters, lost: missing.filter(({ line }) => line.role === 'primary' && line.slotRanges.length > 0).length }
+}
+
+/** From the smaller side of a partition, primaries that go on serving look the same as lost ones. */
+function refuseMinority(view: ClusterView): void {
+  const { voters, lost } = primariesIn(view)
+  if (voters > lost) return
+  throw new TribRefusal('NOT_REPAIRED', [
+    `*** Only ${voters} of ${voters + lost} masters can be reached. The others may be serving clients behind a network partition, and would drop those writes if replicas took over here.`,
+    '    Run fix where most masters can be reached. If they are really gone, use the --fix-with-unreachable-masters option.',
+  ])
+}
+
 async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced, isStale }: Successor, request: ChangeRequest): Promise<number> {
-  const voters = view.loaded.filter((one) => one.myself.role !== 'replica' && one.myself.slotRanges.length > 0).length
-  const lost = view.missing.filter(({ line }) => line.role === 'primary' && line.slotRanges.length > 0).length
+  const { voters, lost } = primariesIn(view)
   const mode = voters > lost ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
   const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
-  const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : RISK
+  const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : mode === 'takeover' ? TAKEOVER_RISK : RISK
   onEvent({ kind: 'repair', why: found, risk })
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })

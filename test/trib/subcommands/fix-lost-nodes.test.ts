@@ -22,21 +22,21 @@ beforeEach(() => {
 describe('a primary that is gone', () => {
   beforeEach(() => void (replica.primaryId = lost.nodeId))
 
-  it('is replaced by its replica, which has its keys', async () => {
-    const { exitCode, lines, questions } = await trib(cluster, `fix ${SEED}`, ['yes'])
+  it('is replaced by its replica, which has its keys, if the user says that it is gone', async () => {
+    const { exitCode, lines, questions } = await trib(cluster, `fix --fix-with-unreachable-masters ${SEED}`, ['yes'])
     expect([exitCode, questions, replica.heard, replica.slots.size]).toEqual([0, [QUESTION], ['FAILOVER TAKEOVER'], 4])
     const at = lines.indexOf(`>>> Master ${lost.nodeId} is gone; its replica 127.0.0.1:7003 has its keys`)
-    expect(lines.slice(at + 1, at + 3)).toEqual(['    Command: CLUSTER FAILOVER TAKEOVER at 127.0.0.1:7003', '    Risk: writes the master acknowledged in its last moments and had not passed on are lost.'])
+    expect(lines.slice(at + 1, at + 3)).toEqual(['    Command: CLUSTER FAILOVER TAKEOVER at 127.0.0.1:7003', expect.stringContaining('Risk: if the other masters are only cut off')])
   })
 
-  it('is not replaced without a yes', async () => {
-    const { exitCode, problems } = await trib(cluster, `fix ${SEED}`, ['no'])
+  it('is not replaced from the smaller side of what may be a partition', async () => {
+    const { exitCode, problems } = await trib(cluster, `fix --yes ${SEED}`)
     expect([exitCode, replica.heard, second.heard]).toEqual([1, [], []])
-    expect(problems[0]).toMatch(/^\*\*\* Fixing slots coverage with 1 unreachable masters is dangerous: /)
+    expect(problems[0]).toContain('Only 1 of 2 masters can be reached.')
   })
 
   it('is not replaced in a dry run', async () => {
-    await trib(cluster, `fix --dry-run ${SEED}`)
+    await trib(cluster, `fix --dry-run --fix-with-unreachable-masters ${SEED}`)
     expect(replica.heard).toEqual([])
   })
 })
@@ -54,6 +54,12 @@ describe('a primary that is gone while most others are there', () => {
   it('is replaced with their votes', async () => {
     expect((await trib(cluster, `fix --yes ${SEED}`)).exitCode).toBe(0)
     expect([replica.heard, replica.slots.size]).toEqual([['FAILOVER FORCE'], 4])
+  })
+
+  it('is not replaced without a yes', async () => {
+    const { exitCode, problems } = await trib(cluster, `fix ${SEED}`, ['no'])
+    expect([exitCode, replica.heard]).toEqual([1, []])
+    expect(problems[0]).toMatch(/^\*\*\* Fixing slots coverage with 1 unreachable masters is dangerous: /)
   })
 
   it('may be replaced by then, and nobody is asked', async () => {
