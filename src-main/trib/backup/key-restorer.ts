@@ -78,7 +78,8 @@ export class KeyRestorer {
     this.keptCount += busyCount
     this.keyCount += replies.filter(({ type }) => type !== 'error').length
     if (refused?.type !== 'error') return
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${counted(this.keyCount, 'key')} had been restored by then. Remove the cause first.`])
+    const advice = refused.message.startsWith('ASK ') ? 'The slot is open: resume its move or run fix, and then restore again.' : 'Remove the cause first.'
+    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${counted(this.keyCount, 'key')} had been restored by then. ${advice}`])
   }
 
   private commandFor({ key, dump, ttlMs, endsAtMs }: StoredKey): Bytes[] {

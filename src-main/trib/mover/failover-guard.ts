@@ -40,6 +40,7 @@ export class FailoverGuard {
   private readonly context: Context
   private confirming: Promise<void> | undefined
   private confirmedAtMs = -Infinity
+  private timer: NodeJS.Timeout | undefined
 
   private constructor(target: TribNode, targetId: string, replicas: ReplicaWatch, nodeTimeoutMs: number, context: Context) {
     this.target = target
@@ -72,7 +73,19 @@ export class FailoverGuard {
 
   /** Call it when the target has keys that their source deletes. */
   received(keys: () => Iterable<Bytes>): void {
-    if (this.replicas.replicaIds.length > 0) this.unreplicated.add(keys)
+    if (this.replicas.replicaIds.length === 0) return
+    this.unreplicated.add(keys)
+    this.confirmSoon()
+  }
+
+  /** The mover may not ask again for long, while it waits for the throttle or its source. */
+  private confirmSoon(): void {
+    if (this.timer !== undefined || this.unreplicated.batchCount === 0) return
+    this.timer = setTimeout(() => {
+      this.timer = undefined
+      // The mover meets the same failure at its next `confirm` or at `finish`, and reports it.
+      if (this.unreplicated.batchCount > 0 && this.target.isOpen) this.confirm().then(() => this.confirmSoon(), () => undefined)
+    }, CONFIRMED_MS).unref()
   }
 
   /**
@@ -81,14 +94,18 @@ export class FailoverGuard {
    */
   async confirm(): Promise<void> {
     if (this.replicas.replicaIds.length === 0 || performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
-    this.confirming ??= this.ask().finally(() => (this.confirming = undefined))
-    await this.confirming
+    await this.askOnce()
   }
 
   /** Call it after the last keys. @throws as `confirm` does */
   async finish(): Promise<void> {
     await this.confirming
-    if (this.unreplicated.batchCount > 0) await this.ask()
+    if (this.unreplicated.batchCount > 0) await this.askOnce()
+  }
+
+  private askOnce(): Promise<void> {
+    this.confirming ??= this.ask().finally(() => (this.confirming = undefined))
+    return this.confirming
   }
 
   private async ask(): Promise<void> {

@@ -15,6 +15,7 @@ export class UnreplicatedKeys {
   /** Most lists are never needed, so they are made on demand. */
   private readonly batches: (() => Iterable<Bytes>)[] = []
   private folder: string | undefined
+  private savedBatchCount = 0
 
   constructor(target: TribNode, context: Pick<OperationContext, 'asideFolder' | 'onEvent'>) {
     this.target = target
@@ -27,7 +28,7 @@ export class UnreplicatedKeys {
 
   /** For the last lines of a failure; none if nothing is saved. */
   get advice(): string[] {
-    return this.folder === undefined || !existsSync(this.folder) ? [] : [`      Its last keys are saved. Once the nodes agree again: ${shellLine(['restore', 'HOST:PORT', this.folder])}`]
+    return this.folder === undefined || !existsSync(this.folder) ? [] : [`      Its last keys are saved. Once the nodes agree again, and a resume has closed any open slots: ${shellLine(['restore', 'HOST:PORT', this.folder])}`]
   }
 
   add(keys: () => Iterable<Bytes>): void {
@@ -37,10 +38,11 @@ export class UnreplicatedKeys {
   /** Reads them from the target while that still answers. */
   async save(): Promise<void> {
     const { asideFolder, onEvent } = this.context
-    if (asideFolder === undefined || this.folder !== undefined || this.batches.length === 0) return
-    const folder = unusedFolder(`${asideFolder}-unreplicated-${this.target.name.replace(/\W/g, '_')}-db${this.target.database}`)
+    if (asideFolder === undefined || this.batches.length === this.savedBatchCount) return
+    const folder = this.folder ?? unusedFolder(`${asideFolder}-unreplicated-${this.target.name.replace(/\W/g, '_')}-db${this.target.database}`)
     this.folder = folder
-    const keys = [...new Set(this.batches.flatMap((batch) => [...batch()]))]
+    const keys = [...new Set(this.batches.slice(this.savedBatchCount).flatMap((batch) => [...batch()]))]
+    this.savedBatchCount = this.batches.length
     let savedCount = 0
     await unlessGone(async () => {
       for (let at = 0; at < keys.length; at += BATCH) savedCount += (await keepAside(this.target, keys.slice(at, at + BATCH), folder)).length
@@ -54,5 +56,6 @@ export class UnreplicatedKeys {
     this.batches.splice(0, batchCount)
     if (this.folder !== undefined && isReplicated) rmSync(this.folder, { recursive: true, force: true })
     this.folder = undefined
+    this.savedBatchCount = 0
   }
 }

@@ -58,6 +58,25 @@ describe.skipIf(isKindMissing('redis-7.4', 'keys that no replica has yet'))('a t
     expect(await sizesOf(replica, server)).toEqual([3000, 0])
   })
 
+  it('has them saved while the mover waits for its throttle', async () => {
+    const { cluster, server, from, replica } = await withReplica()
+    await fill(server, Array.from({ length: 3000 }, (_, i) => `{c}${i}`), 'value')
+    await replica.call('client', 'pause', 60_000, 'write')
+    const running = new ImportProcess([...from, '--yes', '--throttle', '2'], cluster.journalFolder)
+    await running.says('If a failover loses them')
+    expect(running.output).toContain(`so ${3000 - (await sizesOf(server))[0]!} of them are saved`)
+  })
+
+  it('is not called verified after a forced failover to it', async () => {
+    const { cluster, target, replica } = await withReplica()
+    await target.call('set', 'c', 'old')
+    await target.call('wait', 1, 5000)
+    await cutLink(target, replica)
+    await target.call('set', 'c', 'new')
+    const { code, stdout } = await cluster.trib('failover', cluster.address(3), '--force', '--yes')
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/Writes that it has missed will be lost.*Not fully verified/s)])
+  })
+
   it('is not called verified if the link was down from the start', async () => {
     const { cluster, server, from, target, replica } = await withReplica()
     await cutLink(target, replica)
