@@ -10,8 +10,11 @@ import { loadCluster, type ClusterView, type LoadedNode } from '../cluster-view.
 import { databaseSizes, inEachDatabase, keyCountOf, limitToVisibleDatabase } from '../databases.ts'
 import type { TribEvent, TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
+import { countsBySlot } from '../key-sample.ts'
 import { missingPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
+import { countKeys } from '../mover/slot-commands.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
 import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
@@ -157,9 +160,24 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
 async function refuseIncomplete(view: ClusterView): Promise<void> {
   const lost = missingPrimaries(view)
   if (lost.length > 0) throw new TribRefusal('UNREACHABLE', [`[ERR] ${lost.length} master(s) with slots could not be reached; their keys are not in the backup: ${lost.map(({ line }) => line.nodeId).join(', ')}`])
+  await refuseRivals(primariesOf(view))
   for (const { node, myself } of view.loaded) {
     const now = (await node.view()).myself
     if (now.role !== myself.role || slotSignature([now]) !== slotSignature([myself])) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`])
+  }
+}
+
+/** A primary that is cut off goes on claiming the slots that its replica has taken over. A restore could not tell whose values count. */
+async function refuseRivals(primaries: readonly LoadedNode[]): Promise<void> {
+  const claims = Map.groupBy(primaries.flatMap(({ node, myself }) => slotsOf(myself.slotRanges).map((slot) => ({ node, slot }))), ({ slot }) => slot)
+  const holders = new Map<number, TribNode>()
+  for (const [node, own] of Map.groupBy([...claims.values()].filter(({ length }) => length > 1).flat(), (claim) => claim.node)) {
+    const slots = own.map(({ slot }) => slot)
+    for (const slot of countsBySlot(slots, await countKeys(node, slots)).keys()) {
+      const rival = holders.get(slot)
+      if (rival !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] Nodes ${rival.name} and ${node.name} both serve slot ${slot}, and have keys of it. One of them may have old values. Back up again when the nodes agree.`])
+      holders.set(slot, node)
+    }
   }
 }
 
