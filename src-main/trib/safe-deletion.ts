@@ -135,7 +135,7 @@ function isOne(reply: RespValue | undefined): boolean {
  *
  * KEYS: the key. ARGV: what to do, the seal, and for `place` the expiry time (0: none) and the payload of DUMP.
  * - `look` returns the seal of what is there; '' for nothing.
- * - `place` puts a copy where there is nothing, or in the place of the sealed one, and returns the new seal. The seal '*' replaces anything.
+ * - `place` puts a copy where there is nothing, or in the place of the sealed one, and returns the new seal.
  * - `drop` deletes the sealed copy, and returns how many keys that were.
  * If something else is there, nothing is done, and the error is TAKEN.
  *
@@ -177,7 +177,6 @@ local function look(byField)
   return digest(dump)
 end
 local function isUntouched()
-  if seal == '*' then return true end
   local byField = string.find(seal, ':', 1, true)
   local now = look(byField)
   if now == '' or now == seal then return true end
@@ -206,7 +205,7 @@ const SEALED_COPY_SHA = createHash('sha1').update(SEALED_COPY_SCRIPT, 'latin1').
 /** A copy that a live import has left in the cluster. */
 export interface SealedCopy {
   readonly key: Bytes
-  /** '' if the import has brought none yet; '*' to replace whatever is there. */
+  /** '' if the import has brought none yet. */
   readonly seal: string
 }
 

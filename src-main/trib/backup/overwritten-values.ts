@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { TribListener } from '../event.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
@@ -28,10 +29,18 @@ export class OverwrittenValues {
 
   /** Call it before these keys are written. @throws TribRefusal, ConnectFailure */
   async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
-    const idOf = (key: Bytes): string => `${owner.database} ${key}`
-    const saved = await keepAside(owner, keys.filter((key) => !this.saved.has(idOf(key))), this.folder)
+    const saved = await keepAside(owner, keys.filter((key) => !this.saved.has(idOf(owner, key))), this.folder)
     if (this.saved.size === 0 && saved.length > 0) this.onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${this.folder}` })
-    for (const key of saved) this.saved.add(idOf(key))
+    for (const key of saved) this.saved.add(idOf(owner, key))
+  }
+
+  /** The same for values that clients have written, perhaps not for the first time. Later ones get a folder of their own. @throws TribRefusal, ConnectFailure */
+  async saveEach(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
+    const folder = `${this.folder}-later`
+    const isKnown = existsSync(folder)
+    const again = await keepAside(owner, keys.filter((key) => this.saved.has(idOf(owner, key))), folder)
+    if (again.length > 0 && !isKnown) this.onEvent({ kind: 'warning', text: `Clients have written to keys again that are overwritten. These values are saved in ${folder}` })
+    await this.save(owner, keys)
   }
 
   /** A later attempt has also saved what an earlier one wrote, so the first attempt's folder is restored last. */
@@ -41,6 +50,10 @@ export class OverwrittenValues {
     if (folders.some((folder) => folder !== this.folder)) this.onEvent({ kind: 'note', text: `Keys were overwritten. To bring the former values back: ${commands}` })
     else if (this.saved.size > 0) this.onEvent({ kind: 'note', text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}` })
   }
+}
+
+function idOf({ database }: TribNode, key: Bytes): string {
+  return `${database} ${key}`
 }
 
 /** An import saves other things, too. These get a folder of their own, so that they can be restored alone. */

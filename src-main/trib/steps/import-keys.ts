@@ -11,7 +11,7 @@ import { BringBack } from '../import/bring-back.ts'
 import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { refuseMisdirection } from '../import/refuse-misdirection.ts'
-import { restoreOverwritten } from '../import/restore-overwritten.ts'
+import { restoreOverwritten, restoreReplacedLibraries } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
@@ -62,7 +62,9 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     try {
       await (await BringBack.to(source, step, context)).all(step.movedKeysPath)
       const libraries = await librariesToCarry(source, () => undefined)
-      if (libraries.size > 0) context.onEvent({ kind: 'warning', text: `Function libraries that were copied stay in the cluster: ${[...libraries.keys()].join(', ')}` })
+      const restored = await restoreReplacedLibraries((name, code) => libraries.get(name) === code, context)
+      const staying = [...libraries.keys()].filter((name) => !restored.includes(name))
+      if (staying.length > 0) context.onEvent({ kind: 'warning', text: `Function libraries that were copied stay in the cluster: ${staying.join(', ')}` })
       await restoreOverwritten(context)
       removeMovedKeys(step.movedKeysPath)
     } finally {

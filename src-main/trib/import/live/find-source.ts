@@ -11,6 +11,7 @@ import { refusalOfFailure, TribRefusal } from '../../refusal.ts'
 import { TribNode, type TribAccess } from '../../trib-node.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
+import { sentinelAnswers } from './sentinel-answers.ts'
 import { chooseName, watchedNames } from './sentinel-words.ts'
 import type { SourcePlace } from '../../plan/step.ts'
 
@@ -46,13 +47,12 @@ export async function findSource({ address, isSentinel, name, db }: WantedSource
   return { ...(await findPrimary(sentinels, access.sentinels)), db, sentinels }
 }
 
-/** The primary's address, according to the first sentinel that answers. @throws ConnectFailure */
-export async function findPrimary(
-  { name, addresses }: NonNullable<SourcePlace['sentinels']>,
-  { credentials, path, tls }: TribAccess,
-): Promise<NodeAddress> {
-  const finder = new PrimaryFinder({ name, sentinels: addresses, credentials, path: path ?? new NetworkPath({ tls }) })
-  const primary = await finder.find()
+/** The primary's address, according to the sentinel that knows of the latest failover. @throws ConnectFailure */
+export async function findPrimary({ name, addresses }: NonNullable<SourcePlace['sentinels']>, access: TribAccess): Promise<NodeAddress> {
+  const { credentials, path, tls } = access
+  const [latest] = await sentinelAnswers({ name, addresses }, access)
+  // The finder waits longer, and says why nobody answers.
+  const primary = latest?.primary ?? (await new PrimaryFinder({ name, sentinels: addresses, credentials, path: path ?? new NetworkPath({ tls }) }).find())
   refuseForeign(addresses, primary)
   return primary
 }

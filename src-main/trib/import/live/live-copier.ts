@@ -8,7 +8,7 @@ import type { MoveMeter } from '../../mover/move-meter.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { readableBytes, readPortions } from '../../read-portions.ts'
 import { TribRefusal } from '../../refusal.ts'
-import { placeCopies, sealsAt, takeBackCopies } from '../../safe-deletion.ts'
+import { placeCopies, sealsAt, takeBackCopies, type CopyOutcome, type NewCopy } from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { PATIENT_MS } from '../../mover/slot-commands.ts'
 import type { TribNode } from '../../trib-node.ts'
@@ -85,11 +85,7 @@ export class LiveCopier {
     const different: Bytes[] = []
     for (let at = 0; at < keys.length; at += MOST_KEYS) {
       this.refuseStopped()
-      const seals = await cluster.atOwners(keys.slice(at, at + MOST_KEYS).map((key) => ({ key })), async (owner, own) => {
-        const found = await sealsAt(owner, own.map(({ key }) => key))
-        await this.overwritten?.save(owner, own.map(({ key }) => key).filter((key, i) => isUnknown(found[i], record.get(key)?.seal)))
-        return found
-      })
+      const seals = await cluster.atOwners(keys.slice(at, at + MOST_KEYS).map((key) => ({ key })), (owner, own) => sealsAt(owner, own.map(({ key }) => key)))
       for (const [key, outcome] of seals) if (outcome?.kind !== 'done' || outcome.seal !== record.get(key)?.seal) different.push(key)
     }
     await this.copy(different, { isTold: true })
@@ -206,17 +202,11 @@ export class LiveCopier {
     const { source, cluster, record, replace } = this.parts
     record.sent(copies.map(({ key }) => key))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
-      await this.overwritten?.save(owner, own.map(({ key }) => key).filter((key) => record.get(key) === undefined))
       const aheadMs = await cluster.clockAhead(source.node, owner)
-      return placeCopies(
-        owner,
-        own.map(({ key, dump, endsAtMs }) => ({
-          key,
-          dump,
-          seal: replace ? '*' : (record.get(key)?.seal ?? ''),
-          endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs,
-        })),
-      )
+      const coming = own.map(({ key, dump, endsAtMs }) => ({ key, dump, seal: record.get(key)?.seal ?? '', endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs }))
+      const placed = await placeCopies(owner, coming)
+      const replaced = replace ? await this.overwrite(owner, coming.filter((_, i) => placed[i]!.kind === 'taken')) : undefined
+      return coming.map(({ key }, i) => replaced?.get(key) ?? placed[i]!)
     })
     const done: { key: Bytes; seal: string; expires: boolean }[] = []
     const gone: Bytes[] = []
@@ -230,6 +220,17 @@ export class LiveCopier {
     }
     record.copied(done)
     record.gone(gone)
+  }
+
+  /** Saves what is in the way of these copies, and replaces it. A key that a client changes meanwhile is tried again later. */
+  private async overwrite(owner: TribNode, copies: readonly NewCopy[]): Promise<Map<Bytes, CopyOutcome>> {
+    const outcomes = new Map<Bytes, CopyOutcome>(copies.map(({ key }) => [key, { kind: 'elsewhere' }]))
+    if (copies.length === 0) return outcomes
+    const seals = await sealsAt(owner, copies.map(({ key }) => key))
+    const sealed = copies.flatMap((copy, i) => (seals[i]?.kind === 'done' ? [{ ...copy, seal: seals[i].seal }] : []))
+    await this.overwritten?.saveEach(owner, sealed.map(({ key }) => key))
+    for (const [i, outcome] of (await placeCopies(owner, sealed)).entries()) if (outcome.kind !== 'taken') outcomes.set(sealed[i]!.key, outcome)
+    return outcomes
   }
 
   /** The source has no such keys any more. */

@@ -4,6 +4,7 @@ import { carryLibraries, presentPrimaries } from '../../carry-libraries.ts'
 import { listLibraries, notIn, type Libraries } from '../../function-libraries.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
+import { restoreReplacedLibraries } from '../restore-overwritten.ts'
 import type { CopyRecord } from './copy-record.ts'
 
 const markOf = (name: Bytes, code: Bytes): string => `${name} ${createHash('sha1').update(code, 'latin1').digest('hex')}`
@@ -53,10 +54,12 @@ export class LiveLibraries {
     this.last = undefined
   }
 
-  /** Deletes this import's own copies of libraries that the source has just said it has. @throws TribRefusal, ConnectFailure */
+  /** Deletes this import's own copies of libraries that the source has just said it has, or puts back what they replaced. @throws TribRefusal, ConnectFailure */
   async takeBack(source: TribNode): Promise<void> {
     const atSource = await listLibraries(source)
-    if (!('refusal' in atSource)) await this.dropOwn((name) => atSource.has(name))
+    const isAtSource = (name: Bytes): boolean => !('refusal' in atSource) && atSource.has(name)
+    const restored = await restoreReplacedLibraries((name, code) => isAtSource(name) && this.record.libraries.has(markOf(name, code)), this.context)
+    await this.dropOwn((name) => isAtSource(name) && !restored.includes(name))
   }
 
   private async dropOwn(isDue: (name: Bytes) => boolean): Promise<void> {

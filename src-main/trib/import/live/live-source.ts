@@ -4,9 +4,11 @@ import type { NodeAddress } from '../../../explorer/hop-trace.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
 import { TribNode } from '../../trib-node.ts'
+import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
 import { ChangeFeed } from './change-feed.ts'
 import { findPrimary, refuseForeign, roleOf, watchedReplicas, type SourceAccess } from './find-source.ts'
+import { sentinelAnswers } from './sentinel-answers.ts'
 import type { SourcePlace } from '../../plan/step.ts'
 
 /** Sentinels take this long at most to replace a primary, with their usual settings. */
@@ -71,6 +73,19 @@ export class LiveSource {
     if (sentinels === undefined) return (await roleOf(this.node)).primary !== undefined
     const primary = await findPrimary(sentinels, this.access.sentinels).catch(() => undefined)
     return primary !== undefined && !sameAddress(primary, this.node.address)
+  }
+
+  /**
+   * Reasons to think that clients may have written to another server than this one.
+   * @param replicas as `replicas` gives them
+   */
+  async rivalWarnings(replicas: readonly TribNode[]): Promise<string[]> {
+    const { sentinels } = this.place
+    if (sentinels === undefined) return []
+    const [answers, roles] = await Promise.all([sentinelAnswers(sentinels, this.access.sentinels), Promise.all(replicas.map((replica) => unlessGone(() => roleOf(replica))))])
+    const rivals = replicas.filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined).map(({ name }) => `${name} acts as a primary, too. What clients have written there is not copied.`)
+    const sentinelCount = sentinels.addresses.length
+    return answers.length * 2 >= sentinelCount ? rivals : [...rivals, `Only ${answers.length} of ${sentinelCount} sentinels answer. The others may have replaced ${this.name}.`]
   }
 
   /**

@@ -20,6 +20,10 @@ export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   ]
 }
 
+export function rewriteWarning(source: string): string {
+  return `At the switch-over, ${source} and its replicas rewrite their configuration files (CONFIG REWRITE), so that they refuse writes after a restart, too. That saves passwords from their command lines there, and may make the files readable by all.`
+}
+
 export interface SwitchedEnd {
   /** Undefined if an earlier process has done it. */
   readonly heldMs: number | undefined

@@ -39,10 +39,17 @@ export async function lockWrites(node: TribNode, settings: readonly OldSetting[]
   await node.run(...lag, ['CONFIG', 'SET', LEAST_REPLICAS, UNREACHABLE_COUNT])
 }
 
+/** Whether a live import keeps the server from writing. @throws ConnectFailure */
+export async function isLocked(node: TribNode): Promise<boolean> {
+  return (await settingOf(node, LEAST_REPLICAS)) === UNREACHABLE_COUNT
+}
+
 /** Gives a server its old settings back. @throws TribRefusal, ConnectFailure */
 export async function restoreSettings(node: TribNode, settings: readonly OldSetting[]): Promise<void> {
   // The oldest value counts: a setting may have been changed, restored and changed again.
   const oldest = new Map(settings.toReversed().map(({ name, value }) => [name, value]))
+  // It was locked before, by the import of another database. That one has the server's own settings, and may have given them back.
+  if (oldest.get(LEAST_REPLICAS) === UNREACHABLE_COUNT) return
   await node.run(...[...oldest].map(([name, value]) => ['CONFIG', 'SET', name, value]))
 }
 

@@ -59,7 +59,10 @@ export async function switchOver(parts: SwitchOverParts, limitMs: number): Promi
       if (end?.kind !== 'switched') await takeBack(servers, record)
       await held?.end()
     }
-    if (end.kind === 'switched' && end.isLocked) await keepLocked(servers, context)
+    if (end.kind !== 'switched') return end
+    if (end.isLocked) await keepLocked(servers, context)
+    else context.verification?.doubt(`${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`)
+    for (const text of await source.rivalWarnings(replicas)) context.verification?.doubt(text)
     return end
   } finally {
     for (const replica of replicas) replica.close()

@@ -12,6 +12,7 @@ import { LiveLibraries } from './live-libraries.ts'
 import { LiveSource } from './live-source.ts'
 import { counted } from '../../transcript/counted.ts'
 import { namesOf } from './live-words.ts'
+import { isLocked } from './source-lock.ts'
 
 const BATCH = 1000
 
@@ -45,12 +46,7 @@ export class TakeBack {
       for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
       await new LiveLibraries(record, context, step.replace).takeBack(source.node)
       const sizes = await Promise.all((await cluster.nodes()).map((node) => node.databaseSize()))
-      this.tell(
-        source.name,
-        keys.length - stayed.length,
-        stayed,
-        sizes.reduce((sum, size) => sum + size, 0),
-      )
+      await this.tell(source, keys.length - stayed.length, stayed, sizes.reduce((sum, size) => sum + size, 0))
       await restoreOverwritten(context)
     } finally {
       source.close()
@@ -75,9 +71,10 @@ export class TakeBack {
     return left.map(({ key }) => key).filter((key) => !isNothing(there.get(key)))
   }
 
-  private tell(source: string, backCount: number, stayed: readonly Bytes[], leftCount: number): void {
-    const { onEvent } = this.context
-    onEvent({ kind: 'ok', text: `${source} takes writes again. ${backCount} copies were deleted in the cluster.` })
+  private async tell({ node, name: source }: LiveSource, backCount: number, stayed: readonly Bytes[], leftCount: number): Promise<void> {
+    const { onEvent, verification } = this.context
+    if (await isLocked(node)) verification?.doubt(`${source} still refuses writes, since another live import has switched over. Roll that one back, too. ${backCount} copies were deleted in the cluster.`)
+    else onEvent({ kind: 'ok', text: `${source} takes writes again. ${backCount} copies were deleted in the cluster.` })
     if (leftCount === 0) return
     const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`
     onEvent({

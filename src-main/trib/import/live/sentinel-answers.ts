@@ -1,0 +1,37 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { replyBytes, replyItems } from '../../../engine/resp/reply-value.ts'
+import { bytesFromText } from '../../../engine/text.ts'
+import type { NodeAddress } from '../../../explorer/hop-trace.ts'
+import { fieldMap } from '../../../explorer/key-spec.ts'
+import { addressOf } from '../../../explorer/replication/server-report.ts'
+import type { SourcePlace } from '../../plan/step.ts'
+import { TribNode, type TribAccess } from '../../trib-node.ts'
+import { unlessGone } from '../../verify/holders.ts'
+
+/** A sentinel that takes longer counts as cut off. */
+const ANSWER_MS = 1500
+
+export interface SentinelAnswer {
+  readonly primary: NodeAddress
+  /** It grows with each failover. */
+  readonly configEpoch: number
+}
+
+/** Whom each sentinel takes for the primary, the latest word first. One that is cut off from the others still names the primary that they have replaced. */
+export async function sentinelAnswers({ name, addresses }: NonNullable<SourcePlace['sentinels']>, access: TribAccess): Promise<SentinelAnswer[]> {
+  const answers = await Promise.all(addresses.map((address) => Promise.race([unlessGone(() => ask(address, name, access)), delay(ANSWER_MS, undefined, { ref: false })])))
+  return answers.filter((answer) => answer !== undefined).sort((a, b) => b.configEpoch - a.configEpoch)
+}
+
+async function ask(address: NodeAddress, name: string, access: TribAccess): Promise<SentinelAnswer | undefined> {
+  const sentinel = await TribNode.connect(address, access)
+  try {
+    // During a failover, only the second names the new primary. It comes last, so that it is no older than the epoch.
+    const [state, named] = await sentinel.sendAll(['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((question) => ['SENTINEL', question, bytesFromText(name)]), ANSWER_MS)
+    const [host, port] = (replyItems(named) ?? []).map(replyBytes)
+    const primary = addressOf(host, port)
+    return primary && { primary, configEpoch: Number(replyBytes(fieldMap(state).get('config-epoch')) ?? 0) }
+  } finally {
+    sentinel.close()
+  }
+}

@@ -1,0 +1,65 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { withServer } from './import-lab.ts'
+import { expectSuccess } from './move-lab.ts'
+
+const library = (answer: string): string => `#!lua name=app\nredis.register_function('app', function() return '${answer}' end)`
+const operationOf = ({ stdout }: { stdout: string }): string => /trib rollback (\S+)/.exec(stdout)![1]!
+
+describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live import', () => {
+  it('puts back the function library that it has replaced when it is rolled back', async () => {
+    const { cluster, server, from } = await withServer()
+    for (const node of cluster.nodes) await node.call('function', 'load', library('cluster'))
+    await server.call('function', 'load', library('source'))
+    const answers = (): Promise<unknown[]> => Promise.all(cluster.nodes.map((node) => node.call('fcall', 'app', 0)))
+    const imported = await cluster.trib(...from, '--live', '--replace', '--yes')
+    expect(await answers()).toEqual(['source', 'source', 'source'])
+    expectSuccess(await cluster.trib('rollback', operationOf(imported), '--yes'))
+    expect(await answers()).toEqual(['cluster', 'cluster', 'cluster'])
+  })
+
+  it('saves what clients have written to a copy, each time that it overwrites it', async () => {
+    const { cluster, server, live } = await withServer()
+    const owner = cluster.nodes[0]!
+    await server.call('set', 'b', 'source')
+    const running = live('--replace')
+    await running.says('now follows')
+    for (const round of [1, 2]) {
+      await owner.call('set', 'b', `client ${round}`)
+      await server.call('set', 'b', `source ${round}`)
+      await until('the copy follows', async () => (await owner.call('get', 'b')) === `source ${round}`)
+    }
+    running.answer('yes')
+    expect(await running.end()).toBe(0)
+    const aside = join(cluster.journalFolder, 'slotscope', 'trib', 'aside')
+    const saved: unknown[] = []
+    for (const name of readdirSync(aside).sort()) {
+      expect(running.output).toContain(`saved in ${join(aside, name)}\n`)
+      expectSuccess(await cluster.trib('restore', cluster.address(0), join(aside, name), '--replace', '--yes'))
+      saved.push(await owner.call('get', 'b'))
+    }
+    expect(saved).toEqual(['client 1', 'client 2'])
+  })
+
+  it.each([[[0, 1]], [[1, 0]]])('of two databases leaves the source open after both rollbacks (%j)', async (order) => {
+    const { cluster, server, from } = await withServer()
+    await Promise.all([server.call('mset', 'a', 1, 'b', 2), server.call('move', 'b', 1)])
+    const operations: string[] = []
+    for (const database of ['0', '1']) operations.push(operationOf(await cluster.trib(...from, '--live', '--yes', '--from-db', database)))
+    for (const index of order) {
+      const { stdout } = await cluster.trib('rollback', operations[index]!, '--yes')
+      expect(stdout.includes('takes writes again')).toBe(await server.call('set', 'c', 3).then(() => true, () => false))
+    }
+    expect(await server.call('get', 'c')).toBe('3')
+  })
+
+  it('is not called verified while its source takes writes', async () => {
+    const { cluster, server, from } = await withServer()
+    await Promise.all([server.call('set', 'b', 'value'), server.call('acl', 'setuser', 'default', '-config')])
+    const { code, stdout } = await cluster.trib(...from, '--live', '--yes')
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/cannot be kept from taking writes.*Not fully verified/s)])
+  })
+})
