@@ -35,7 +35,7 @@ interface SilentReplica {
 }
 
 /** Replicas that count as online but have not answered for some seconds: a hung process, or a host that is gone. */
-async function silentReplicas(node: TribNode): Promise<SilentReplica[]> {
+export async function silentReplicas(node: TribNode): Promise<SilentReplica[]> {
   const listed = listedReplicas(await infoOf(node, 'replication'))
   return listed.filter(({ isOnline, lagS }) => isOnline && lagS >= SILENT_S).map(({ host, port, lagS }) => ({ name: `${host}:${port}`, silentS: lagS }))
 }

@@ -1,10 +1,12 @@
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { silentReplicas } from '../mover/replicas-word.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
+import { missedSeconds } from '../replica-age.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
@@ -17,7 +19,7 @@ const DOWN_MS = 3000
 /** A replica that cannot load what it gets asks for it again and again. Each of a primary's replicas may need this many syncs. */
 const SYNCS_PER_REPLICA = 2
 
-interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal' | 'verification'> {
+interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
   /** How the replica is about to take over; plain if absent. */
   readonly mode?: FailoverStep['mode'] | undefined
 }
@@ -53,13 +55,13 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
  * @throws TribRefusal, ConnectFailure
  */
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
-  const { mode = 'plain', allowsEviction } = context
+  const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal
-    warnOfLoss(refusal.lines[0]!.replace('[ERR] ', ''), context)
+    onEvent({ kind: 'warning', text: refusal.lines[0]!.replace('[ERR] ', '') })
   }
 }
 
@@ -72,22 +74,22 @@ async function replicaCountOf(primary: TribNode): Promise<number> {
   return Math.max(1, lines.filter(({ primaryId }) => primaryId === myself.nodeId).length)
 }
 
-async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undefined, context: SyncContext): Promise<void> {
-  const asked = primary === undefined ? undefined : await Promise.all([readReplicaLink(replica, primary), keyCountOf(primary)]).catch(unanswered)
-  const [link, keyCount = 0] = asked ?? []
-  if (link?.state === 'synced') return
+async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undefined, { onEvent }: SyncContext): Promise<void> {
+  const asked = primary === undefined ? undefined : await Promise.all([readReplicaLink(replica, primary), keyCountOf(primary), silentReplicas(primary)]).catch(unanswered)
+  const [link, keyCount = 0, silent = []] = asked ?? []
+  if (link?.state === 'synced' && !silent.some(({ name }) => name.endsWith(`:${replica.address.port}`))) return
   const holding = await replicaHolding(replica)
   if (holding !== 'keys' && keyCount > 0) {
     throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`, `      ${LINK_ADVICE}`])
   }
-  if (link !== undefined) warnOfLoss(`Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.`, context)
-  else if (holding === 'never-synced') warnOfLoss(`Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.`, context)
+  if (link === undefined && holding === 'never-synced') onEvent({ kind: 'warning', text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.` })
+  else if (link !== undefined || (await hadLostLink(replica))) onEvent({ kind: 'warning', text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.` })
 }
 
-/** Counts don't show older values, so the operation must not end as verified. A plan has no verification yet. */
-function warnOfLoss(text: string, { verification, onEvent }: SyncContext): void {
-  if (verification === undefined) onEvent({ kind: 'warning', text })
-  else verification.doubt(text)
+/** Whether its primary still answered on the cluster bus when it no longer sent its writes. */
+async function hadLostLink(replica: TribNode): Promise<boolean> {
+  const { primaryId } = (await replica.view()).myself
+  return primaryId !== undefined && (await missedSeconds(replica, primaryId, [replica])) > 0
 }
 
 /** A primary that has stopped answering is what forced failovers are for. */

@@ -26,6 +26,7 @@ async function promote(nodeId: string, mode: Mode, context: StepContext): Promis
   if (await isPrimary(node)) return
   if (mode !== 'takeover') await waitFor(context, () => lackOfRecognition(node, mode, context), FAILOVER_TIMEOUT_MS)
   await askToTakeOver(node, mode, context)
+  if (mode !== 'plain') context.verification?.doubt(`${node.name} has not waited for its master. Writes that it had not got are lost, and no count shows those that changed a value.`)
   let askedAt = performance.now()
   await waitFor(context, async () => {
     if (await isPrimary(node)) return undefined
@@ -42,7 +43,6 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
   if (primaryId === undefined) return
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
   await refuseUnfitSuccessor(node, primary.status === 'fulfilled' ? primary.value : undefined, mode, context)
-  if (mode === 'takeover' && primary.status === 'rejected') context.verification?.doubt(`The master of ${node.name} does not answer. Writes that it has not passed on cannot be counted, and will be lost.`)
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))
@@ -60,10 +60,10 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
  * @param primary undefined if there is no connection to it
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal, settings, verification }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings' | 'verification'>>): Promise<void> {
+export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal, settings }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings'>>): Promise<void> {
   const doubted = primary === undefined && (await replicaHolding(replica)) !== 'keys' ? await connectToPrimaryOf(replica, access) : undefined
   try {
-    await refuseUnfitReplica(replica, primary ?? doubted, { onEvent, signal, verification, mode, allowsEviction: settings?.allowsEviction === true })
+    await refuseUnfitReplica(replica, primary ?? doubted, { onEvent, signal, mode, allowsEviction: settings?.allowsEviction === true })
   } finally {
     doubted?.close()
   }

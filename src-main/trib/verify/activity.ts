@@ -77,8 +77,8 @@ export function readingOf(infoText: string, atMs: number): Reading {
     flushes: calls(FLUSHES),
     libraryRemovals: calls(['function|delete', 'function|flush']),
     duplicates: sum(['cmdstat_restore-asking'], /failed_calls=(\d+)/),
-    // Valkey passes SETSLOT on to replicas, which may not know the node that it names yet. That costs no key.
-    streamErrors: Math.max(0, numbers('unexpected_error_replies') - sum(['cmdstat_cluster|setslot'], /failed_calls=(\d+)/)),
+    // Valkey passes SETSLOT and SYNCSLOTS on to replicas, which may not know the node or the migration that they name. That costs no key.
+    streamErrors: Math.max(0, numbers('unexpected_error_replies') - sum(['cmdstat_cluster|setslot', ...(info.has('valkey_version') ? ['cmdstat_cluster|syncslots'] : [])], /failed_calls=(\d+)/)),
   }
   return {
     activity,

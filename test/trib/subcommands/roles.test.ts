@@ -23,7 +23,8 @@ describe('trib failover', () => {
     [`--force ${SEED} 127.0.0.1:7004`, 'FAILOVER FORCE'],
     [`--takeover --force ${SEED} 127.0.0.1:7004`, 'FAILOVER TAKEOVER'],
   ])('makes a replica the primary: %s', async (words, command) => {
-    expect(await trib(cluster, `failover ${words}`)).toMatchObject({ exitCode: 0, lines: ['>>> Failing over to 127.0.0.1:7004', expect.stringContaining('[OK] Verified'), '[OK] Node 127.0.0.1:7004 is a master now.'], questions: [] })
+    const verdict = (command === 'FAILOVER' ? ['[OK] Verified'] : ['has not waited for its master', 'Not fully verified']).map((text) => expect.stringContaining(text))
+    expect(await trib(cluster, `failover ${words}`)).toMatchObject({ exitCode: 0, lines: ['>>> Failing over to 127.0.0.1:7004', ...verdict, '[OK] Node 127.0.0.1:7004 is a master now.'], questions: [] })
     expect([replica.heard, replica.slots.size, first.primaryId]).toEqual([[command], 4, replica.nodeId])
   })
 
