@@ -1,4 +1,4 @@
-import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync } from 'node:fs'
+import { appendFileSync, closeSync, existsSync, fstatSync, fsyncSync, ftruncateSync, mkdirSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
@@ -18,9 +18,14 @@ export async function keepAside(node: TribNode, keys: readonly Bytes[], folder: 
   if (stored.length === 0) return []
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   const fd = openSync(join(folder, keyFileName('aside', node.database)), 'a', 0o600)
+  const { size } = fstatSync(fd)
   try {
     for (const one of stored) appendFileSync(fd, `${storedLine(one)}\n`)
     fsyncSync(fd)
+  } catch (error) {
+    // A line that a full disk has cut short would make all that was saved before unreadable.
+    ftruncateSync(fd, size)
+    throw error
   } finally {
     closeSync(fd)
   }

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { hasOnlyExpiredFields } from '../../engine/replication/rdb/payload-facts.ts'
 import { TribRefusal } from '../refusal.ts'
 import { counted } from '../transcript/counted.ts'
 import { UNFINISHED, type KeyFile } from './backup-folder.ts'
@@ -38,13 +39,14 @@ export async function* batchesOf(folder: string, { name, database }: KeyFile): A
   else for await (const keys of readKeyFile(folder, name)) yield { database, keys }
 }
 
-/** The keys that a restore writes now: those that have not expired, or all if they get their time anew. */
+/** The keys that a restore writes now: those that have not expired, or all if they get their time anew. The fields of a hash never do. */
 export function livingKeys(keys: readonly StoredKey[], { renewsTtl }: { readonly renewsTtl?: boolean | undefined }): readonly StoredKey[] {
   const nowMs = Date.now()
-  return renewsTtl === true ? keys : keys.filter(({ endsAtMs }) => endsAtMs === undefined || endsAtMs > nowMs)
+  return keys.filter(({ dump, endsAtMs = Infinity }) => (renewsTtl === true || endsAtMs > nowMs) && !hasOnlyExpiredFields(dump, nowMs))
 }
 
 /** The warning for the others. */
-export function expiredWords(keyCount: number): string {
+export function expiredWords(keyCount: number, renewsTtl = false): string {
+  if (renewsTtl) return `Left out: ${counted(keyCount, 'key')} whose fields have all expired since the backup. --renew-ttl does not renew the fields of a hash.`
   return `Left out: ${counted(keyCount, 'key')} that expired since the backup. --renew-ttl restores such keys, too.`
 }

@@ -60,7 +60,7 @@ export class KeyRestorer {
 
   private tellOthers(): void {
     const { endedCount, choices: { onEvent, overwritten } } = this
-    if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount) })
+    if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount, this.choices.renewsTtl) })
     overwritten?.tell(this.owners.nodes[0]!.name)
   }
 

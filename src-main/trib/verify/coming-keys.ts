@@ -1,6 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { KeyFile } from '../backup/backup-folder.ts'
-import { batchesOf } from '../backup/key-files.ts'
+import { batchesOf, livingKeys } from '../backup/key-files.ts'
 import { hasExpiringFields, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
 import { lookAtKeys, type SampledKey } from '../key-sample.ts'
 import { scanKeys } from '../key-scan.ts'
@@ -52,10 +52,9 @@ export async function keysOfFiles({ folder, renewsTtl }: RestoreKeysStep, files:
     for await (const { database, keys } of batchesOf(folder, file)) {
       refuseStopped(signal)
       const nowMs = Date.now()
-      for (const { key, dump, ttlMs, endsAtMs: savedEndMs } of keys) {
+      for (const { key, dump, ttlMs, endsAtMs: savedEndMs } of livingKeys(keys, { renewsTtl })) {
         const endsAtMs = ttlMs === 0 ? undefined : renewsTtl || savedEndMs === undefined ? nowMs + ttlMs : savedEndMs
-        if (endsAtMs !== undefined && endsAtMs <= nowMs) continue
-        // All fields of such a hash may have expired, so it counts as due.
+        // All fields of such a hash may expire, so it counts as due.
         listing.add({ database, key, type: typeOfPayload(dump), endsAtMs: hasExpiringFields(dump) ? nowMs : endsAtMs })
       }
     }

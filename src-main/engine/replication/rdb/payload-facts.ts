@@ -1,5 +1,7 @@
 import type { Bytes } from '../../bytes.ts'
+import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { ByteSource } from './byte-source.ts'
+import { readObject } from './object-reader.ts'
 import { OBJECT_TYPE as TYPE, objectTypeOf } from './object-type.ts'
 import { RdbFormatError } from './rdb-format-error.ts'
 import { skipObject } from './skip-object.ts'
@@ -39,6 +41,20 @@ export function typeOfPayload(dump: Bytes): Bytes {
 /** Such a hash goes with its last field, though the key itself doesn't expire. */
 export function hasExpiringFields(dump: Bytes): boolean {
   return EXPIRING_HASHES.includes(dump.charCodeAt(0))
+}
+
+/** Whether it is a hash of which all fields have expired. */
+export function hasOnlyExpiredFields(dump: Bytes, nowMs: number): boolean {
+  if (!hasExpiringFields(dump)) return false
+  const source = new ByteSource(Buffer.from(dump, 'latin1'))
+  try {
+    const hash = readObject(source, objectTypeOf(source.byte(), versionOf(dump)))
+    return hash instanceof HashValue && [...hash.expiringFields()].filter(([, atMs]) => atMs <= nowMs).length === hash.size
+  } catch (error) {
+    // Whether it can be loaded is for the target to say.
+    if (error instanceof RdbFormatError) return false
+    throw error
+  }
 }
 
 /** A server that loads one payload of a format loads them all. */
