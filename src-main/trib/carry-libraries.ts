@@ -19,7 +19,7 @@ export interface CarryChoices {
   readonly asideFolder?: string | undefined
   /** Whether this operation has loaded this code earlier. It is replaced in any case. */
   readonly isOwn?: ((name: Bytes, code: Bytes) => boolean) | undefined
-  /** Called before a library is loaded anywhere. */
+  /** Called before a library is loaded that no primary has with this code. */
   readonly onLoading?: ((name: Bytes, code: Bytes) => void) | undefined
 }
 
@@ -71,7 +71,7 @@ export async function carryLibraries(wanted: Libraries, primaries: readonly Trib
   for (const [name, code] of wanted) {
     const lacking = obstacles.has(name) ? [] : holdings.filter(({ present }) => present.get(name) !== code)
     if (lacking.length === 0) continue
-    choices.onLoading?.(name, code)
+    if (lacking.length === holdings.length) choices.onLoading?.(name, code)
     choices.onEvent({ kind: 'step', text: `Loading function library ${name}` })
     for (const { node, present } of lacking) {
       const refusal = await loadLibrary(node, code, present.has(name) ? ['REPLACE'] : [])

@@ -58,7 +58,7 @@ export class BringBack {
     this.context.onEvent({ kind: 'note', text: `*** ${broughtCount} keys are back at ${this.source.name}` })
     if (this.left.length === 0) return this.verify(movedKeysPath)
     const more = this.left.length > MOST_NAMED ? [`    and ${this.left.length - MOST_NAMED} more`] : []
-    throw new TribRefusal('BUSY_KEYS', [`*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`, ...this.left.slice(0, MOST_NAMED).map((key) => `    - ${key}`), ...more, 'Delete or rename each at one of the two, and roll back again.'])
+    throw new TribRefusal('BUSY_KEYS', [`*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`, ...this.left.slice(0, MOST_NAMED).map((key) => `    - ${key}`), ...more, 'Their values may differ. Rename each at one of the two, and roll back again.'])
   }
 
   /** Asks the server for every key that had left it. */

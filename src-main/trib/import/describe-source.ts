@@ -7,6 +7,7 @@ import { librariesToCarry } from '../function-libraries.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import type { SourcePlace } from '../plan/step.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
+import { refuseWithoutSelect } from '../preflight/key-rights.ts'
 import { noWayBackWarning, refusesDumpsOf } from '../preflight/readable.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { counted } from '../transcript/counted.ts'
@@ -59,6 +60,7 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
   try {
     await refuseClusterNode(node)
     const owners = new KeyOwners(view.loaded)
+    if (isLive !== true) for (const owner of owners.nodes) await refuseWithoutSelect(owner)
     const incoming = await IncomingKeys.for(owners)
     await incoming.addServer(node, { replace, signal })
     await incoming.refuseUnfit(node.name, { settings, onEvent })

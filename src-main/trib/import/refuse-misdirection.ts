@@ -5,7 +5,7 @@ import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /**
- * A node's address is the one that works from this machine. From a source on another host it may lead to another server. So a copy of one
+ * A node's address is the one that works from this machine. From a source on another host, or behind a forwarded port, it may lead to another server. So a copy of one
  * key goes first, and must be seen to arrive.
  * @param reply the source's to MIGRATE with COPY
  * @throws TribRefusal, ConnectFailure

@@ -1,23 +1,60 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keyFilesIn, LIBRARY_FILE } from '../backup/backup-folder.ts'
+import { batchesOf } from '../backup/key-files.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
+import { readKeys } from '../backup/key-reader.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
 import { readLibraryFile } from '../backup/library-file.ts'
 import { overwrittenByImport } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
+import { compareBusyKeys } from '../mover/busy-keys.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
+import { refuseStopped } from '../refusal.ts'
+import { dropCopies, whatIsThere } from '../safe-deletion.ts'
+import { counted } from '../transcript/counted.ts'
+import type { TribNode } from '../trib-node.ts'
 
 /**
- * The end of a rollback: brings back what `--replace` had overwritten. A key that is there stays, so the value that was saved first counts.
+ * The end of a rollback: brings back what the import had overwritten. A key that is there stays, so the value that was saved first counts.
  * @throws TribRefusal, ConnectFailure
  */
-export async function restoreOverwritten(context: OperationContext): Promise<void> {
-  const { onEvent, signal } = context
-  const folders = overwrittenByImport(context)?.folders ?? []
-  if (folders.length === 0) return
-  const restorer = new KeyRestorer(await KeyOwners.of(context), { onEvent, signal })
+export async function restoreOverwritten(source: TribNode, context: OperationContext): Promise<void> {
+  const { onEvent, signal, verification } = context
+  const overwritten = overwrittenByImport(context)
+  if (overwritten === undefined || overwritten.folders.length === 0) return
+  const { folders } = overwritten
+  const owners = await KeyOwners.of(context)
+  const otherCount = await clearWay(folders, source, owners, context)
+  const restorer = new KeyRestorer(owners, { onEvent, signal })
   for (const folder of folders) await restorer.restoreFiles(folder, keyFilesIn(folder))
-  onEvent({ kind: 'note', text: `Of what --replace had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}` })
+  onEvent({ kind: 'note', text: `Of what the import had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}` })
+  if (otherCount === 0) return
+  verification?.doubt(`The cluster has other values than before the import for ${counted(otherCount, 'key')}. Clients may have written them, so they stay.`)
+  overwritten.tell(owners.nodes[0]!.name)
+}
+
+/**
+ * MIGRATE may fail although its key has arrived. This deletes such copies, where the source has the same value.
+ * @returns how many of the saved keys have yet another value in the cluster
+ */
+async function clearWay(folders: readonly string[], source: TribNode, owners: KeyOwners, { onEvent, signal }: OperationContext): Promise<number> {
+  const seen = new Set<Bytes>()
+  let otherCount = 0
+  for (const folder of folders) {
+    for (const file of keyFilesIn(folder)) {
+      for await (const { keys } of batchesOf(folder, file)) {
+        refuseStopped(signal)
+        for (const [owner, own] of owners.group(keys.filter(({ key }) => !seen.has(key) && seen.add(key)))) {
+          const former = new Map(own.map(({ key, dump }) => [key, dump]))
+          const { stored } = await readKeys(owner, await whatIsThere(owner, [...former.keys()]), new Set())
+          const changed = stored.filter(({ key, dump }) => dump !== former.get(key)).map(({ key }) => key)
+          const { dropped } = await dropCopies({ holder: owner, owner: source, keys: (await compareBusyKeys(source, owner, changed)).same, onEvent })
+          otherCount += changed.length - dropped.length
+        }
+      }
+    }
+  }
+  return otherCount
 }
 
 /**
@@ -33,4 +70,8 @@ export async function restoreReplacedLibraries(isOwn: (name: Bytes, code: Bytes)
   const restored = await carryLibraries(former, await presentPrimaries(context), { replace: false, isOwn, onEvent })
   if (restored.length < former.size) verification?.doubt(`Not all function libraries that --replace had overwritten are back. Their former code is in ${asideFolder}`)
   return restored
+}
+
+export function stayingLibrariesWarning(names: readonly Bytes[]): string {
+  return `Function libraries that were copied stay in the cluster: ${names.join(', ')}`
 }

@@ -3,6 +3,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { formatAddress } from '../../explorer/address.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
+import { refuseWithoutSelect } from '../preflight/key-rights.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { dropCopies } from '../safe-deletion.ts'
@@ -104,6 +105,7 @@ export class KeyMover {
 
   /** Sends one key first, with a short timeout, because MIGRATE blocks the whole node while it waits. */
   private async reach(keys: readonly Bytes[]): Promise<void> {
+    await refuseWithoutSelect(this.ends.target)
     const error = await this.send(keys, false)
     if (error !== undefined) await this.settle(keys, error)
     if (this.loginError !== undefined) throw this.failed(this.loginError)

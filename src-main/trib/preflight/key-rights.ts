@@ -20,6 +20,16 @@ export async function refuseForbiddenKeys(source: TribNode, target: TribNode, sl
   }
 }
 
+/**
+ * MIGRATE sends SELECT ahead of its keys. A target that refuses it stores them all the same, while the source reports an error and keeps them.
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseWithoutSelect(target: TribNode): Promise<void> {
+  const reply = await target.send(['SELECT', String(target.database)])
+  if (reply.type !== 'error' || !reply.message.startsWith('NOPERM')) return
+  throw new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not run SELECT at ${target.name}, which MIGRATE needs there.`, '      Give a user who may (+select).'])
+}
+
 async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[]): Promise<void> {
   for (const node of nodes) {
     const key = await firstForbidden(node, keys)

@@ -12,7 +12,7 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
-import { refuseForbiddenKeys } from './key-rights.ts'
+import { refuseForbiddenKeys, refuseWithoutSelect } from './key-rights.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
@@ -88,7 +88,9 @@ async function checkDatabases({ source, target }: ComingMove, { migration }: Mov
 }
 
 async function checkRights({ source, target, slots }: ComingMove, settings: MoveSettings): Promise<Finding> {
-  if (whyAskedForKeys(settings) !== undefined || (await commonDialect(source, target)) === undefined) await refuseForbiddenKeys(source, target, slots)
+  if (whyAskedForKeys(settings) === undefined && (await commonDialect(source, target)) !== undefined) return {}
+  await refuseWithoutSelect(target)
+  await refuseForbiddenKeys(source, target, slots)
   return {}
 }
 

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { least } from '../../engine/extremes.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../backup/overwritten-values.ts'
@@ -11,7 +11,7 @@ import { BringBack } from '../import/bring-back.ts'
 import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { refuseMisdirection } from '../import/refuse-misdirection.ts'
-import { restoreOverwritten, restoreReplacedLibraries } from '../import/restore-overwritten.ts'
+import { restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
@@ -19,7 +19,6 @@ import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
-import { commandFailed } from '../mover/slot-commands.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
@@ -61,12 +60,13 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     const source = await connectSource(step, context.sourceAccess)
     try {
       await (await BringBack.to(source, step, context)).all(step.movedKeysPath)
+      // From here on, keys of these names are the cluster's own again. Another attempt must not take them for imported ones.
+      removeMovedKeys(step.movedKeysPath)
       const libraries = await librariesToCarry(source, () => undefined)
       const restored = await restoreReplacedLibraries((name, code) => libraries.get(name) === code, context)
       const staying = [...libraries.keys()].filter((name) => !restored.includes(name))
-      if (staying.length > 0) context.onEvent({ kind: 'warning', text: `Function libraries that were copied stay in the cluster: ${staying.join(', ')}` })
-      await restoreOverwritten(context)
-      removeMovedKeys(step.movedKeysPath)
+      if (staying.length > 0) context.onEvent({ kind: 'warning', text: stayingLibrariesWarning(staying) })
+      await restoreOverwritten(source, context)
     } finally {
       source.close()
     }
@@ -195,11 +195,8 @@ class ImportRun {
 
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
   private async migrate(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<void> {
-    const { nodes, access: { credentials }, settings } = this.context
     this.moved?.sent(keys)
-    const probed = await this.probe(keys, targets, timeoutMs)
-    const commands = keys.map((key, i) => migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key) || probed.has(key), credentials }))
-    const replies = await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
+    const replies = await this.send(keys, targets, timeoutMs)
     const stayed: Bytes[] = []
     const unheardOf: Bytes[] = []
     for (const [i, reply] of replies.entries()) {
@@ -216,21 +213,31 @@ class ImportRun {
     if (refused?.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
   }
 
-  /** Sends a copy of its first key to each node on another host. @returns the keys whose copies are there now */
-  private async probe(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<Set<Bytes>> {
+  /** A key whose probe has failed stays, because nothing shows where it would go. @returns the source's reply for each key */
+  private async send(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<RespValue[]> {
+    const { nodes, access: { credentials }, settings } = this.context
+    const probes = await this.probe(keys, targets, timeoutMs)
+    const isCopied = (key: Bytes): boolean => replyBytes(probes.get(key)) === 'OK'
+    const mayGo = (key: Bytes): boolean => !probes.has(key) || isCopied(key)
+    const commands = keys.flatMap((key, i) => (mayGo(key) ? [migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key) || isCopied(key), credentials })] : []))
+    const replies = commands.length === 0 ? [] : await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
+    return keys.map((key) => (mayGo(key) ? replies.shift()! : probes.get(key)!))
+  }
+
+  /** Sends a copy of one key after the other to each node, until one is seen there. @returns the replies, but for keys that the node had already */
+  private async probe(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<Map<Bytes, RespValue>> {
     const { source, context: { nodes, access: { credentials }, settings } } = this
-    const copied = new Set<Bytes>()
+    const replies = new Map<Bytes, RespValue>()
     for (const [i, ownerId] of targets.entries()) {
-      const [key, target] = [keys[i]!, nodes.planOf(ownerId)]
-      if (target.host === source.address.host || this.reachedIds.has(ownerId)) continue
-      const reply = await source.send(migrateCommand({ target, keys: [key], timeoutMs, copy: true, credentials }), settings.migrateTimeoutMs * 2)
+      if (this.reachedIds.has(ownerId)) continue
+      const key = keys[i]!
+      const reply = await source.send(migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, copy: true, credentials }), settings.migrateTimeoutMs * 2)
       await refuseMisdirection(source, await nodes.get(ownerId), key, reply)
-      if (replyBytes(reply) === 'NOKEY') continue
-      if (reply.type === 'error' && reply.message.startsWith('IOERR')) throw commandFailed(source, 'MIGRATE', reply)
-      this.reachedIds.add(ownerId)
-      if (replyBytes(reply) === 'OK') copied.add(key)
+      const isBusy = reply.type === 'error' && reply.message.includes('BUSYKEY')
+      if (isBusy || replyBytes(reply) === 'OK') this.reachedIds.add(ownerId)
+      if (!isBusy) replies.set(key, reply)
     }
-    return copied
+    return replies
   }
 
   private replaces(key: Bytes): boolean {

@@ -1,8 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startNode, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
+import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { withServer } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
@@ -19,6 +21,42 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect(await answers()).toEqual(['source', 'source', 'source'])
     expectSuccess(await cluster.trib('rollback', operationOf(imported), '--yes'))
     expect(await answers()).toEqual(['cluster', 'cluster', 'cluster'])
+  })
+
+  it('leaves its other function libraries to the clients of the cluster', async () => {
+    const { cluster, server, from } = await withServer()
+    for (const node of [server, cluster.nodes[0]!]) await node.call('function', 'load', library('shared'))
+    expectSuccess(await cluster.trib('rollback', operationOf(await cluster.trib(...from, '--live', '--yes')), '--yes'))
+    expect(await cluster.nodes[0]!.call('fcall', 'app', 0)).toBe('shared')
+  })
+
+  it('saves its copy of a library before it takes other code from a source that was away', async () => {
+    const { cluster, server, live } = await withServer()
+    await server.call('function', 'load', library('newer'))
+    const running = live()
+    await running.says('now follows')
+    await running.end('SIGINT')
+    await server.call('function', 'load', 'replace', library('older'))
+    const { stdout } = await cluster.trib('resume', running.operation!, '--yes')
+    expectSuccess(await cluster.trib('restore', cluster.address(0), /copy is saved in (\S+),/.exec(stdout)![1]!, '--replace', '--yes'))
+    expect(await cluster.nodes[0]!.call('fcall', 'app', 0)).toBe('newer')
+  })
+
+  it('is not called verified if a node has come back with keys that were deleted', async () => {
+    const { cluster, server, live } = await withServer()
+    const owner = cluster.nodes[0]!
+    await server.call('mset', '{b}1', 1, '{b}2', 2)
+    const running = live()
+    await running.says('now follows')
+    await owner.call('save')
+    await server.call('del', '{b}2')
+    await until('the copy is gone', async () => (await owner.call('dbsize')) === 1)
+    await owner.crash()
+    const again = await startNode(owner.kind, owner.port, CLUSTER_ARGUMENTS, owner.folder)
+    onTestFinished(() => again.stop())
+    await untilClusterOk([again, ...cluster.nodes.slice(1)])
+    running.answer('yes')
+    expect([await running.end(), running.output]).toEqual([0, expect.stringMatching(/keys that were deleted may be back.*Not fully verified/s)])
   })
 
   it('saves what clients have written to a copy, each time that it overwrites it', async () => {

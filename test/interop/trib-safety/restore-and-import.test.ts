@@ -142,7 +142,7 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
       expect(await results('mine')).toEqual([2, 2])
     })
 
-    it('from a live import, which follows their changes and takes them back', async () => {
+    it('from a live import, which follows their changes and leaves them when it is taken back', async () => {
       for (const name of ['changed', 'deleted']) await source.call('function', 'load', library(name, 1))
       await loadEverywhere(library('own', 3))
       const live = importLive()
@@ -154,7 +154,7 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
       expect(await live.end(), live.output).toBe(0)
       expect([await results('changed'), await results('deleted')]).toEqual([[2, 2], [null, null]])
       await succeed('rollback', live.operation!)
-      expect([await results('changed'), await results('own')]).toEqual([[null, null], [3, 3]])
+      expect([await results('changed'), await results('own')]).toEqual([[2, 2], [3, 3]])
     })
   })
 

@@ -8,7 +8,7 @@ import { PaperCluster } from '../steps/paper/paper-cluster.ts'
 import type { PaperNode } from '../steps/paper/paper-node.ts'
 
 const busy = (count: number): string => `*** ${count} key(s) stay in the cluster, because 127.0.0.1:7000 has them, too:`
-const ADVICE = 'Delete or rename each at one of the two, and roll back again.'
+const ADVICE = 'Their values may differ. Rename each at one of the two, and roll back again.'
 
 let cluster: PaperCluster
 let owner: PaperNode

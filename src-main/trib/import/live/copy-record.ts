@@ -2,7 +2,9 @@ import { once } from 'node:events'
 import { closeSync, createReadStream, existsSync, fdatasyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
+import { crc32 } from 'node:zlib'
 import type { Bytes } from '../../../engine/bytes.ts'
+import { FOOTER_BYTES } from '../../../engine/replication/rdb/payload-facts.ts'
 import { makePrivateFolder } from '../../operation/data-folder.ts'
 import type { OldSetting } from './source-lock.ts'
 
@@ -16,6 +18,7 @@ export interface LeftCopy {
 type Line =
   | readonly ['sent' | 'gone', ...keys: string[]]
   | readonly ['copied', ...keysAndMarks: string[]]
+  | readonly ['sums', ...checksumsOfLastSent: number[]]
   | readonly ['lock', OldSetting]
   | readonly ['library', mark: string]
   | readonly ['source', history: string]
@@ -48,6 +51,9 @@ export class CopyRecord {
   /** Names the process that the copies were last compared with. */
   sourceHistory: string | undefined
   private readonly copies = new Map<Bytes, string>()
+  /** Of the payloads that were sent for the unsure keys. Records of earlier releases have none. */
+  private readonly checksums = new Map<Bytes, number>()
+  private lastSent: readonly Bytes[] = []
   private expiringCount = 0
   private entryCount = 0
   private fd = -1
@@ -83,9 +89,15 @@ export class CopyRecord {
     return this.copies.size - this.expiringCount
   }
 
-  sent(keys: readonly Bytes[]): void {
+  sent(keys: readonly Bytes[], dumps: readonly Bytes[] = []): void {
     for (const key of keys) this.unsure.add(key)
-    this.append(['sent', ...keys.map(base64)], keys.length)
+    for (const [i, dump] of dumps.entries()) this.checksums.set(keys[i]!, checksumOf(dump))
+    this.appendSent(keys)
+  }
+
+  /** Whether this is what was sent for an unsure key. A server may dump the same value in another way; then nobody knows. */
+  wasSent(key: Bytes, dump: Bytes): boolean {
+    return this.checksums.get(key) === checksumOf(dump)
   }
 
   copied(copies: readonly (LeftCopy & { readonly key: Bytes })[]): void {
@@ -138,6 +150,7 @@ export class CopyRecord {
 
   private set(key: Bytes, mark: string | undefined): void {
     this.unsure.delete(key)
+    this.checksums.delete(key)
     if (this.copies.get(key)?.startsWith('-') === true) this.expiringCount--
     if (mark === undefined) this.copies.delete(key)
     else this.copies.set(key, mark)
@@ -158,16 +171,20 @@ export class CopyRecord {
     else if (line[0] === 'open') [this.oldSettings, this.isSwitched] = [[], false]
     else if (line[0] === 'switched') this.isSwitched = true
     else if (line[0] === 'emptied') this.hasReportedEmptied = line[1]
+    else if (line[0] === 'sums') for (const [i, key] of this.lastSent.entries()) this.checksums.set(key, line[i + 1] as number)
     else this.readKeys(line[0], line.slice(1) as string[])
   }
 
   private readKeys(word: 'sent' | 'gone' | 'copied', parts: readonly string[]): void {
     const step = word === 'copied' ? 2 : 1
+    const sent: Bytes[] = []
     for (let at = 0; at < parts.length; at += step) {
       const key = Buffer.from(parts[at]!, 'base64').toString('latin1')
-      if (word === 'sent') this.unsure.add(key)
+      if (word === 'sent') sent.push(key)
       else this.set(key, word === 'copied' ? parts[at + 1] : undefined)
     }
+    for (const key of sent) this.unsure.add(key)
+    this.lastSent = sent
   }
 
   /** Writes what is true now into a new file, which then takes the old one's place. */
@@ -186,10 +203,15 @@ export class CopyRecord {
       if (parts.length >= 2 * LINE_KEYS) this.append(['copied', ...parts.splice(0)], LINE_KEYS)
     }
     this.append(['copied', ...parts], parts.length / 2)
-    this.append(['sent', ...[...this.unsure].map(base64)], this.unsure.size)
+    this.appendSent([...this.unsure])
     fdatasyncSync(this.fd)
     renameSync(path, this.path)
     if (former !== -1) closeSync(former)
+  }
+
+  private appendSent(keys: readonly Bytes[]): void {
+    this.append(['sent', ...keys.map(base64)], keys.length)
+    if (this.checksums.size > 0) this.append(['sums', ...keys.map((key) => this.checksums.get(key) ?? -1)], 0)
   }
 
   private append(line: Line, entryCount = 1): void {
@@ -208,6 +230,9 @@ export class CopyRecord {
 export function removeCopyRecord(path: string): void {
   rmSync(path, { force: true })
 }
+
+/** Without the footer, in which servers of different versions differ. */
+const checksumOf = (dump: Bytes): number => crc32(Buffer.from(dump.slice(0, -FOOTER_BYTES), 'latin1'))
 
 const base64 = (bytes: Bytes): string => Buffer.from(bytes, 'latin1').toString('base64')
 

@@ -1,8 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { keySizes } from '../../mover/big-keys.ts'
+import { compareBusyKeys } from '../../mover/busy-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
 import { replyBytes } from '../../../engine/resp/reply-value.ts'
 import { keepAside } from '../../backup/keep-aside.ts'
+import { readKeys } from '../../backup/key-reader.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../../backup/overwritten-values.ts'
 import type { MoveMeter } from '../../mover/move-meter.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
@@ -42,6 +44,12 @@ export interface CopyManner {
   readonly meter?: MoveMeter | undefined
 }
 
+interface ComingCopy extends SourceKey {
+  readonly dump: Bytes
+  /** Of the cluster's own value, which was saved. */
+  readonly replacedSeal?: string
+}
+
 /** Makes the cluster's copies of keys the same as what the source has. Each key is in one call of `copy` at a time, and once. */
 export class LiveCopier {
   /** Keys that the cluster had before, or that its clients have changed. They stay as they are there. */
@@ -56,7 +64,7 @@ export class LiveCopier {
 
   constructor(parts: CopierParts) {
     this.parts = parts
-    this.overwritten = parts.replace ? overwrittenByImport(parts.context) : undefined
+    this.overwritten = overwrittenByImport(parts.context)
   }
 
   /** @throws TribRefusal, ConnectFailure if the source can't be reached */
@@ -105,26 +113,20 @@ export class LiveCopier {
   }
 
   /**
-   * Finds out what became of keys that were sent when a process or a connection ended. What is there now is saved beside the journal, and
-   * counts as this import's own from then on.
+   * Finds out what became of keys that were sent when a process or a connection ended. What is there now counts as this import's own from
+   * then on. Unless it is what was sent, or what the source has, it may be a client's. So it is saved like a value that is overwritten, and
+   * a rollback brings it back.
    */
   async settleUnsure(): Promise<void> {
-    const { record, cluster, context } = this.parts
+    const { source, record, cluster } = this.parts
     const unsure = [...record.unsure].map((key) => ({ key }))
     for (let at = 0; at < unsure.length; at += MOST_KEYS) {
-      const some = unsure.slice(at, at + MOST_KEYS)
-      const seals = await cluster.atOwners(some, async (owner, own) => {
-        const found = await sealsAt(
-          owner,
-          own.map(({ key }) => key),
-        )
-        const strange = own.filter(({ key }, i) => isUnknown(found[i], record.get(key)?.seal))
-        if (strange.length > 0 && context.asideFolder !== undefined)
-          await keepAside(
-            owner,
-            strange.map(({ key }) => key),
-            context.asideFolder,
-          )
+      const seals = await cluster.atOwners(unsure.slice(at, at + MOST_KEYS), async (owner, own) => {
+        const found = await sealsAt(owner, own.map(({ key }) => key))
+        const { stored } = await readKeys(owner, own.map(({ key }) => key).filter((key, i) => isUnknown(found[i], record.get(key)?.seal)), new Set())
+        const strange = stored.filter(({ key, dump }) => !record.wasSent(key, dump)).map(({ key }) => key)
+        const same = new Set((await compareBusyKeys(source.node, owner, strange)).same)
+        await this.overwritten?.saveEach(owner, strange.filter((key) => !same.has(key)))
         return found
       })
       for (const [key, outcome] of seals) {
@@ -163,11 +165,11 @@ export class LiveCopier {
   private async copyBatch(keys: readonly Bytes[], isTold: boolean): Promise<void> {
     const { source, record } = this.parts
     const found = await readCopies(source.node, keys)
-    const present = found.filter((one): one is SourceKey & { dump: Bytes } => one.dump !== undefined)
+    const present = found.filter((one): one is ComingCopy => one.dump !== undefined)
     const bytes = present.reduce((sum, { key, dump }) => sum + key.length + dump.length, 0)
     this.keyBytes = Math.max(100, bytes / Math.max(1, present.length), this.keyBytes / 2)
     for (const { key, dump } of present) if (mayBeStream(dump)) this.streams.add(key)
-    await this.place(await this.withoutOthers(present))
+    await this.place(await (this.parts.replace ? this.withOthersSaved(present) : this.withoutOthers(present)))
     // The cluster's key is in nobody's way once the source has none of that name.
     for (const { key, dump } of found) if (dump === undefined) this.taken.delete(key)
     const gone = found.filter(({ key, dump }) => dump === undefined && record.get(key) !== undefined).map(({ key }) => key)
@@ -176,8 +178,8 @@ export class LiveCopier {
 
   /** Leaves out keys that the cluster had before this import brought any. */
   private async withoutOthers<T extends SourceKey>(copies: readonly T[]): Promise<readonly T[]> {
-    const { record, cluster, replace } = this.parts
-    const fresh = replace ? [] : copies.filter(({ key }) => record.get(key) === undefined)
+    const { record, cluster } = this.parts
+    const fresh = copies.filter(({ key }) => record.get(key) === undefined)
     if (fresh.length === 0) return copies
     const there = await cluster.atOwners(fresh, async (owner, own) => {
       const replies = await owner.sendAll(
@@ -197,13 +199,34 @@ export class LiveCopier {
     })
   }
 
-  private async place(copies: readonly (SourceKey & { readonly dump: Bytes })[]): Promise<void> {
+  /** Saves what the cluster had before this import brought any. That comes before the record names these keys, or a crash would make them ours. */
+  private async withOthersSaved(copies: readonly ComingCopy[]): Promise<readonly ComingCopy[]> {
+    const { record, cluster } = this.parts
+    const there = await cluster.atOwners(copies.filter(({ key }) => record.get(key) === undefined), (owner, own) => this.saveInTheWay(owner, own))
+    return copies.flatMap((copy) => {
+      const outcome = there.get(copy.key)
+      if (outcome === undefined) return [copy]
+      if (outcome.kind === 'done') return [{ ...copy, replacedSeal: outcome.seal }]
+      this.later.push(copy.key)
+      return []
+    })
+  }
+
+  /** @returns the seals of what the node has of these keys */
+  private async saveInTheWay(owner: TribNode, copies: readonly { readonly key: Bytes }[]): Promise<CopyOutcome[]> {
+    const keys = copies.map(({ key }) => key)
+    const seals = await sealsAt(owner, keys)
+    await this.overwritten?.saveEach(owner, keys.filter((_, i) => isUnknown(seals[i], undefined)))
+    return seals
+  }
+
+  private async place(copies: readonly ComingCopy[]): Promise<void> {
     if (copies.length === 0) return
     const { source, cluster, record, replace } = this.parts
-    record.sent(copies.map(({ key }) => key))
+    record.sent(copies.map(({ key }) => key), copies.map(({ dump }) => dump))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
       const aheadMs = await cluster.clockAhead(source.node, owner)
-      const coming = own.map(({ key, dump, endsAtMs }) => ({ key, dump, seal: record.get(key)?.seal ?? '', endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs }))
+      const coming = own.map(({ key, dump, endsAtMs, replacedSeal }) => ({ key, dump, seal: replacedSeal ?? record.get(key)?.seal ?? '', endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs }))
       const placed = await placeCopies(owner, coming)
       const replaced = replace ? await this.overwrite(owner, coming.filter((_, i) => placed[i]!.kind === 'taken')) : undefined
       return coming.map(({ key }, i) => replaced?.get(key) ?? placed[i]!)
@@ -226,9 +249,8 @@ export class LiveCopier {
   private async overwrite(owner: TribNode, copies: readonly NewCopy[]): Promise<Map<Bytes, CopyOutcome>> {
     const outcomes = new Map<Bytes, CopyOutcome>(copies.map(({ key }) => [key, { kind: 'elsewhere' }]))
     if (copies.length === 0) return outcomes
-    const seals = await sealsAt(owner, copies.map(({ key }) => key))
+    const seals = await this.saveInTheWay(owner, copies)
     const sealed = copies.flatMap((copy, i) => (seals[i]?.kind === 'done' ? [{ ...copy, seal: seals[i].seal }] : []))
-    await this.overwritten?.saveEach(owner, sealed.map(({ key }) => key))
     for (const [i, outcome] of (await placeCopies(owner, sealed)).entries()) if (outcome.kind !== 'taken') outcomes.set(sealed[i]!.key, outcome)
     return outcomes
   }

@@ -5,6 +5,7 @@ import { scanKeys } from '../../key-scan.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { TribRefusal } from '../../refusal.ts'
+import { counted } from '../../transcript/counted.ts'
 import { keysOfServer } from '../../verify/coming-keys.ts'
 import type { ComingKeys } from '../../verify/expectation.ts'
 import { warnOfSource } from '../describe-source.ts'
@@ -129,8 +130,18 @@ export class LiveImport {
     const { source, cluster, copier, libraries, context } = this
     await context.verification?.watchServer(source.node)
     await doubtScripts(source.node, context)
+    await this.doubtReturnedKeys()
     copier.overwritten?.tell(context.nodes.nameOf(context.nodes.primaryIds[0]!))
     return { ...end, source: source.name, hasEvicted: cluster.hasEvicted, lacksLibraries: !libraries.areAllCopied }
+  }
+
+  /** A node that comes back with older data has copies again that were deleted since, and nothing tells them from its own keys. */
+  private async doubtReturnedKeys(): Promise<void> {
+    const { source, cluster, context: { verification } } = this
+    if (verification?.isDisturbed !== true) return
+    const [atSource = 0, ...sizes] = await Promise.all([source.node, ...(await cluster.nodes())].map((node) => node.databaseSize()))
+    const moreCount = sizes.reduce((sum, size) => sum + size, 0) - atSource
+    if (moreCount > 0) verification.doubt(`The cluster has ${counted(moreCount, 'key')} more than ${source.name}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`)
   }
 
   private tellTaken(): void {

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto'
 import type { Bytes } from '../../../engine/bytes.ts'
+import { keepLibrariesAside, unusedFolder } from '../../backup/keep-aside.ts'
+import type { NamedCode } from '../../backup/library-file.ts'
 import { carryLibraries, presentPrimaries } from '../../carry-libraries.ts'
 import { listLibraries, notIn, type Libraries } from '../../function-libraries.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
-import { restoreReplacedLibraries } from '../restore-overwritten.ts'
+import { restoreReplacedLibraries, stayingLibrariesWarning } from '../restore-overwritten.ts'
 import type { CopyRecord } from './copy-record.ts'
 
 const markOf = (name: Bytes, code: Bytes): string => `${name} ${createHash('sha1').update(code, 'latin1').digest('hex')}`
@@ -18,6 +20,7 @@ export class LiveLibraries {
   private readonly record: CopyRecord
   private readonly context: StepContext
   private readonly replace: boolean
+  private readonly saved = new Set<string>()
   private last: Libraries | undefined
 
   constructor(record: CopyRecord, context: StepContext, replace: boolean) {
@@ -40,10 +43,9 @@ export class LiveLibraries {
       return
     }
     if (when === 'changed' && last?.size === wanted.size && notIn(wanted, last).length === 0) return
-    // Only what a client has deleted: a source that has just been found, or has restarted, may have lost its libraries.
-    await this.dropOwn((name) => last?.has(name) === true && !wanted.has(name))
+    await this.retireOwn(wanted)
     const onLoading = (name: Bytes, code: Bytes): void => record.loading(markOf(name, code))
-    const isOwn = (name: Bytes, code: Bytes): boolean => record.libraries.has(markOf(name, code))
+    const isOwn = (name: Bytes, code: Bytes): boolean => this.isOwn(name, code)
     this.copied = wanted.size === 0 ? [] : await carryLibraries(wanted, await presentPrimaries(context), { ...context, replace, isOwn, onLoading })
     this.areAllCopied = this.copied.length === wanted.size
     this.last = wanted
@@ -54,20 +56,47 @@ export class LiveLibraries {
     this.last = undefined
   }
 
-  /** Deletes this import's own copies of libraries that the source has just said it has, or puts back what they replaced. @throws TribRefusal, ConnectFailure */
+  /**
+   * Puts back the libraries that this import has replaced. The others stay, because clients of the cluster may rely on them by now.
+   * @throws TribRefusal, ConnectFailure
+   */
   async takeBack(source: TribNode): Promise<void> {
+    const { record, context } = this
     const atSource = await listLibraries(source)
-    const isAtSource = (name: Bytes): boolean => !('refusal' in atSource) && atSource.has(name)
-    const restored = await restoreReplacedLibraries((name, code) => isAtSource(name) && this.record.libraries.has(markOf(name, code)), this.context)
-    await this.dropOwn((name) => isAtSource(name) && !restored.includes(name))
+    const restored = await restoreReplacedLibraries((name, code) => !('refusal' in atSource) && atSource.get(name) === code && this.isOwn(name, code), context)
+    const copied = new Set([...record.libraries].map((mark) => mark.split(' ')[0]!))
+    const staying = 'refusal' in atSource ? [] : [...atSource.keys()].filter((name) => copied.has(name) && !restored.includes(name))
+    if (staying.length > 0) context.onEvent({ kind: 'warning', text: stayingLibrariesWarning(staying) })
   }
 
-  private async dropOwn(isDue: (name: Bytes) => boolean): Promise<void> {
-    if (![...this.record.libraries].some((mark) => isDue(mark.split(' ')[0]!))) return
-    for (const node of await presentPrimaries(this.context)) {
+  private isOwn(name: Bytes, code: Bytes): boolean {
+    return this.record.libraries.has(markOf(name, code))
+  }
+
+  /**
+   * Saves this import's own copies that are about to go, unless the source has just updated them. A source that has been found again may
+   * have lost its libraries or have older ones, so only those are deleted that a client has deleted there.
+   */
+  private async retireOwn(wanted: Libraries): Promise<void> {
+    const { record, last, context } = this
+    if (record.libraries.size === 0) return
+    const isDeleted = (name: Bytes): boolean => last?.has(name) === true && !wanted.has(name)
+    const isSetBack = (name: Bytes, code: Bytes): boolean => wanted.has(name) && wanted.get(name) !== code && last?.get(name) !== code
+    for (const node of await presentPrimaries(context)) {
       const present = await listLibraries(node)
-      if ('refusal' in present) this.context.onEvent({ kind: 'warning', text: `Copied function libraries stay at ${node.name}, which replied to FUNCTION LIST: ${present.refusal}` })
-      else for (const [name, code] of present) if (isDue(name) && this.record.libraries.has(markOf(name, code))) await node.run(['FUNCTION', 'DELETE', name])
+      // A node that lists none gets none either, and that is warned of.
+      const going = 'refusal' in present ? [] : [...present].filter(([name, code]) => this.isOwn(name, code) && (isDeleted(name) || isSetBack(name, code)))
+      for (const library of going) this.save(library)
+      for (const [name] of going) if (isDeleted(name)) await node.run(['FUNCTION', 'DELETE', name])
     }
+  }
+
+  private save([name, code]: NamedCode): void {
+    const { asideFolder, onEvent } = this.context
+    if (asideFolder === undefined || this.saved.has(markOf(name, code))) return
+    const folder = unusedFolder(`${asideFolder}-libraries`)
+    keepLibrariesAside([[name, code]], folder)
+    this.saved.add(markOf(name, code))
+    onEvent({ kind: 'warning', text: `The source no longer has this code of function library ${name}. The cluster's copy is saved in ${folder}, and then follows the source.` })
   }
 }

@@ -45,9 +45,9 @@ export class TakeBack {
       const keys = [...record.keys()]
       for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
       await new LiveLibraries(record, context, step.replace).takeBack(source.node)
+      await restoreOverwritten(source.node, context)
       const sizes = await Promise.all((await cluster.nodes()).map((node) => node.databaseSize()))
       await this.tell(source, keys.length - stayed.length, stayed, sizes.reduce((sum, size) => sum + size, 0))
-      await restoreOverwritten(context)
     } finally {
       source.close()
     }

@@ -49,7 +49,10 @@ describe('which copies a live import has left', () => {
   })
 
   it('is read past a line that was cut short', async () => {
-    await recorded((record) => record.sent(['a']))
+    await recorded((record) => record.sent(['a'], ['value0123456789']))
+    await recorded(() => undefined)
+    const known = await recorded(() => undefined)
+    expect(['value9876543210', 'other0123456789'].map((dump) => known.wasSent('a', dump))).toEqual([true, false])
     appendFileSync(path, '["copied","YQ==","+')
     expect([...(await recorded((record) => record.sent(['b']))).unsure]).toEqual(['a', 'b'])
   })

@@ -55,8 +55,8 @@ const replicasInfo = (...ports: number[]): string => ports.map((port, i) => `sla
 const locks = () => [source, replica, third].map(({ config }) => config.get(LEAST))
 const fill = (count: number): void => Array.from({ length: count }).forEach((_, i) => source.keysIn().set(`${B}${i}`, 'x'))
 
-function savedValues(): string[] {
-  const path = join(folder, 'keys-aside.jsonl')
+function savedValues(ending = ''): string[] {
+  const path = join(folder + ending, 'keys-aside.jsonl')
   return existsSync(path) ? readFileSync(path, 'utf8').split('\n').flatMap((line) => readStoredLine(line)?.dump ?? []) : []
 }
 
@@ -192,10 +192,10 @@ describe('the copy of a key', () => {
     expect([first.allKeys, second.keysIn().get(A), told('warning'), savedValues(), told('step').length]).toEqual([[], 'a', [], [], 2])
   })
 
-  it('is sent again if the connection ended before the answer, and what was there is saved', async () => {
+  it('is sent again if the connection ended before the answer', async () => {
     first.next(/ place /, () => void first.hangUp())
     await run()
-    expect([inCluster(), savedValues(), told('warning')]).toEqual([{ [A]: 'a', [C]: 'c' }, ['a'], []])
+    expect([inCluster(), savedValues('-replaced'), told('warning')]).toEqual([{ [A]: 'a', [C]: 'c' }, [], []])
   })
 
   it('that a killed process had sent counts as its own, and is saved only if it is unknown', async () => {
@@ -206,7 +206,7 @@ describe('the copy of a key', () => {
     first.keysIn().set(A, 'unknown')
     second.keysIn().set(C, 'known')
     await run()
-    expect([inCluster(), savedValues(), told('warning'), cluster.events.filter(({ kind }) => kind === 'deletion')]).toEqual([{ [A]: 'a', [C]: 'c' }, ['unknown'], [], []])
+    expect([inCluster(), savedValues('-replaced'), told('warning'), cluster.events.filter(({ kind }) => kind === 'deletion')]).toEqual([{ [A]: 'a', [C]: 'c' }, ['unknown'], [expect.stringContaining(`saved in ${folder}-replaced`)], []])
   })
 
   it('is sent again, and no other, after a node has got the script', async () => {
