@@ -57,12 +57,20 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
-  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), await lackOfRoom(replica, primary)]
+  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal
     onEvent({ kind: 'warning', text: refusal.lines[0]!.replace('[ERR] ', '') })
   }
+}
+
+/** Only Valkey 8 and later tell replicas which slots are open. Another successor would hide from clients the keys that have moved. */
+async function unknownOpenSlot(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
+  const [known, open] = (await Promise.all([replica.view(), primary.view()])).map(({ myself }) => [...myself.migrating, ...myself.importing].map(({ slot }) => slot)) as [number[], number[]]
+  const slot = open.find((one) => !known.includes(one))
+  if (slot === undefined) return undefined
+  return new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${slot} is open at ${primary.name}, and its replica does not know that. Clients would miss the keys that have moved.`, '      Resume the move or run fix first.'])
 }
 
 function notSynced(sentence: string): TribRefusal {
