@@ -59,6 +59,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect([await running.end(), running.output]).toEqual([0, expect.stringMatching(/keys that were deleted may be back.*Not fully verified/s)])
   })
 
+  it('saves its copies before a rollback to a source that was emptied and used again', async () => {
+    const { cluster, server, from } = await withServer()
+    await server.call('set', 'b', 'production')
+    const operation = operationOf(await cluster.trib(...from, '--live', '--yes'))
+    for (const command of [['config', 'set', 'min-replicas-to-write', 0], ['flushall'], ['set', 'b', 'staging']]) await server.call(...command)
+    const { stdout } = await cluster.trib('rollback', operation, '--yes')
+    expectSuccess(await cluster.trib(.../To bring them back: slotscope trib (.*)/.exec(stdout)![1]!.split(' '), '--yes'))
+    expect(await cluster.nodes[0]!.call('get', 'b')).toBe('production')
+  })
+
   it('saves what clients have written to a copy, each time that it overwrites it', async () => {
     const { cluster, server, live } = await withServer()
     const owner = cluster.nodes[0]!

@@ -5,6 +5,7 @@ import { readPortions } from '../../read-portions.ts'
 import { refuseStopped, TribRefusal } from '../../refusal.ts'
 import { shellLine } from '../../shell-line.ts'
 import type { TribNode } from '../../trib-node.ts'
+import { readActivity } from '../../verify/activity.ts'
 import { infoOf } from './info-of.ts'
 import type { CopierParts } from './live-copier.ts'
 import { readCopies } from './read-copies.ts'
@@ -16,7 +17,7 @@ const FOOTER_BYTES = 10
 type Parts = Omit<CopierParts, 'replace'>
 
 /**
- * A source that was restarted or replaced may have older values than its copies. Call this before they are overwritten or deleted: it then
+ * A source that was restarted, emptied or replaced may have older values than its copies. Call this before they are overwritten or deleted: it then
  * saves those that differ.
  * @throws TribRefusal, ConnectFailure
  */
@@ -34,16 +35,18 @@ export async function saveDifferingCopies(parts: Parts): Promise<void> {
     if (savedCount > 0) {
       const command = shellLine(['restore', '--replace', nodes.nameOf(nodes.primaryIds[0]!), folder])
       onEvent({ kind: 'warning', text: `The cluster has other values than ${source.name} for ${savedCount} of its keys. They may be newer, so they are saved. To bring them back: ${command}` })
-      verification?.doubt(`${source.name} may have lost writes in a restart or a failover.`)
+      verification?.doubt(`${source.name} may have lost writes in a restart, a flush or a failover.`)
     }
   }
   if (history !== undefined) record.follows(history)
 }
 
-/** The same for as long as one process is the primary. Undefined if it doesn't tell. */
+/** The same for as long as one process is the primary, and nobody empties or swaps a database there. Undefined if it doesn't tell. */
 async function historyOf(source: TribNode): Promise<string | undefined> {
-  const [server, replication] = await Promise.all([infoOf(source, 'server'), infoOf(source, 'replication')])
-  return server.has('run_id') ? `${server.get('run_id')} ${replication.get('master_replid')}` : undefined
+  const [reading, replication] = await Promise.all([readActivity(source), infoOf(source, 'replication')])
+  if (reading === undefined || reading.runId === '') return undefined
+  const { runId, activity: { flushes } } = reading
+  return `${runId} ${replication.get('master_replid')}${flushes === 0 ? '' : ` ${flushes}`}`
 }
 
 async function saveSome(keys: readonly Bytes[], folder: string, { source, cluster }: Parts): Promise<number> {
