@@ -1,6 +1,6 @@
-import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeKeyCounts } from './key-counts.ts'
+import { KEY_COUNTS, writeKeyCounts } from './key-counts.ts'
 import { storedLine, type StoredKey } from './stored-key.ts'
 
 /** The key files of a backup end in this until all keys are there. */
@@ -16,6 +16,7 @@ const GUARD_TEXT = 'Newer Slotscope only'
 /** The function libraries of a backup, if there are any. */
 export const LIBRARY_FILE = 'functions.jsonl'
 
+const LAYOUT_FILE = 'nodes.json'
 const KEY_FILE = /^(?:keys-(?!-)|db(\d+)-keys-).*\.jsonl(\.part)?$/
 
 export interface KeyFile {
@@ -78,8 +79,24 @@ export class BackupFolder {
 
   /** They are on disk when this returns. */
   writeLibraries(lines: string): void {
+    this.keyCounts.set(LIBRARY_FILE, lines.split('\n').length - 1)
     this.names.push(LIBRARY_FILE)
     writeFileSync(join(this.path, LIBRARY_FILE + UNFINISHED), lines, { mode: 0o600, flush: true })
+  }
+
+  /**
+   * Call it before `finish`. A node that has lost its data must not cost its last backup, too. So if a file would be replaced by one of
+   * less than half its size, the earlier backup moves to a folder of its own.
+   * @returns that folder
+   */
+  keepLargerBackup(): string | undefined {
+    const sizeOf = (name: string): number => statSync(join(this.path, name), { throwIfNoEntry: false })?.size ?? 0
+    if (!this.names.some((name) => sizeOf(name) > 2 * sizeOf(name + UNFINISHED))) return undefined
+    const folder = this.freePath('earlier')
+    const keyFiles = keyFilesIn(this.path).flatMap(({ name, isFinished }) => (isFinished ? [name] : []))
+    mkdirSync(folder, { mode: 0o700 })
+    for (const name of [LAYOUT_FILE, KEY_COUNTS, DATABASES_GUARD, LIBRARY_FILE, ...keyFiles]) if (existsSync(join(this.path, name))) renameSync(join(this.path, name), join(folder, name))
+    return folder
   }
 
   /**
@@ -97,7 +114,7 @@ export class BackupFolder {
     for (const name of others) renameSync(join(this.path, name), this.freePath(`${name}.old`))
     for (const name of this.names) renameSync(join(this.path, name + UNFINISHED), join(this.path, name))
     writeKeyCounts(this.path, this.keyCounts)
-    writeFileSync(join(this.path, 'nodes.json'), `${JSON.stringify(nodes, undefined, 2)}\n`)
+    writeFileSync(join(this.path, LAYOUT_FILE), `${JSON.stringify(nodes, undefined, 2)}\n`)
     return others
   }
 

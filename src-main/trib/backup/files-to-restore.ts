@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
@@ -38,7 +40,7 @@ function wholeBackup(folder: string, files: readonly KeyFile[]): KeyFile[] {
     refuseMissingPrimaries(folder, ids.length, ids.filter((id) => presentIds.has(id)).length)
   }
   const keyCounts = readKeyCounts(folder)
-  for (const [name, keyCount] of keyCounts) if (keyCount > 0 && !files.some((file) => file.name === name)) throw notWhole(folder, `${name} is missing`)
+  for (const [name, keyCount] of keyCounts) if (keyCount > 0 && !existsSync(join(folder, name))) throw notWhole(folder, `${name} is missing`)
   return files.map((file) => ({ ...file, keyCount: keyCounts.get(file.name) }))
 }
 

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { textOfFile } from '../../explorer/user-text.ts'
 import { TribRefusal } from '../refusal.ts'
 
-/** Says how many keys each file of a backup has. Older backups lack it. */
-const KEY_COUNTS = 'key-counts.json'
+/** Says how many keys or libraries each file of a backup has. Older backups lack it. */
+export const KEY_COUNTS = 'key-counts.json'
 
 export function writeKeyCounts(folder: string, counts: ReadonlyMap<string, number>): void {
   writeFileSync(join(folder, KEY_COUNTS), `${JSON.stringify(Object.fromEntries(counts), undefined, 2)}\n`, { mode: 0o600, flush: true })

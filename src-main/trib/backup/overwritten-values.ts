@@ -50,6 +50,12 @@ export class OverwrittenValues {
     if (folders.some((folder) => folder !== this.folder)) this.onEvent({ kind: 'note', text: `Keys were overwritten. To bring the former values back: ${commands}` })
     else if (this.saved.size > 0) this.onEvent({ kind: 'note', text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}` })
   }
+
+  /** For a rollback that leaves the new values in place. */
+  tellLeft({ nodes, verification }: Pick<OperationContext, 'nodes' | 'verification'>): void {
+    if (this.folders.length > 0) verification?.doubt('This rollback does not bring back the values that --replace has overwritten.')
+    this.tell(nodes.nameOf(nodes.primaryIds[0]!))
+  }
 }
 
 function idOf({ database }: TribNode, key: Bytes): string {

@@ -54,7 +54,7 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     if (step.copy || step.movedKeysPath === undefined) {
       const why = step.copy ? 'Clients may have changed the copies in the cluster, so they stay' : 'There is no record of which keys this import has moved, so they stay in the cluster'
       context.onEvent({ kind: 'warning', text: `${why}; ${step.host}:${step.port} is left as it is.` })
-      overwrittenByImport(context)?.tell(context.nodes.nameOf(context.nodes.primaryIds[0]!))
+      overwrittenByImport(context)?.tellLeft(context)
       return
     }
     const source = await connectSource(step, context.sourceAccess)

@@ -23,7 +23,9 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     await restorer.restoreFiles(step.folder, files)
     onEvent({ kind: (await verification?.checkArrivals()) === true ? 'ok' : 'note', text: restorer.summary })
   },
-  async undo(_step, { onEvent }) {
+  async undo(_step, context) {
+    const { asideFolder, onEvent } = context
     onEvent({ kind: 'warning', text: 'Clients may have changed the restored keys, so they stay.' })
+    if (asideFolder !== undefined) new OverwrittenValues(asideFolder, onEvent).tellLeft(context)
   },
 }

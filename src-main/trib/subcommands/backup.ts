@@ -63,6 +63,8 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     await refuseIncomplete(view)
     const checked = await check.finish(folder.path, folder.unfinishedKeyFiles)
     onEvent(checkedEvent(checked))
+    const earlier = folder.keepLargerBackup()
+    if (earlier !== undefined) onEvent({ kind: 'warning', text: `A node has far less data than at the earlier backup, so that one is kept in ${earlier}` })
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
     onEvent({ kind: checked.doubtfulCount + checked.evictedCount === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })

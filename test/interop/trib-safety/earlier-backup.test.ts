@@ -1,0 +1,41 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
+import { expectSuccess } from './move-lab.ts'
+
+async function backedUp() {
+  const { cluster, source } = await threePrimaries('redis-7.4')
+  const folder = join(cluster.journalFolder, 'backup')
+  await writeMixed(source, namesIn(5000, 100))
+  await source.call('function', 'load', '#!lua name=own\nredis.register_function("own", function() return 1 end)')
+  expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
+  return { cluster, source, folder }
+}
+
+describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () => {
+  it('outlasts the next one of a node that has lost its keys', async () => {
+    const { cluster, source, folder } = await backedUp()
+    await source.call('flushall')
+    expect((await cluster.trib('backup', cluster.address(0), folder)).stdout).toContain(`kept in ${join(folder, 'earlier')}`)
+    for (const [path, keyCount] of [[folder, 0], [join(folder, 'earlier'), 100]] as const) {
+      expectSuccess(await cluster.trib('restore', cluster.address(0), path, '--yes'))
+      expect(await sizesOf(source)).toEqual([keyCount])
+    }
+  })
+
+  it('is not whole without its function libraries', async () => {
+    const { cluster, folder } = await backedUp()
+    rmSync(join(folder, 'functions.jsonl'))
+    expect(await cluster.trib('restore', cluster.address(0), folder, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('functions.jsonl is missing') })
+  })
+
+  it('that has overwritten keys says so when its restore is rolled back', async () => {
+    const { cluster, source, folder } = await backedUp()
+    await source.call('acl', 'setuser', 'default', '-restore')
+    const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--replace', '--yes')
+    const { stdout } = await cluster.trib('rollback', /trib resume (\S+)/.exec(stderr)![1]!, '--yes')
+    expect(stdout).toMatch(/does not bring back the values.*restore --replace.*Not fully verified/s)
+  })
+})
