@@ -4,7 +4,9 @@ import { keySlot } from '../../../src-main/engine/key-slot.ts'
 import { keyFilesIn } from '../../../src-main/trib/backup/backup-folder.ts'
 import { readKeyFile } from '../../../src-main/trib/backup/key-files.ts'
 import { backup } from '../../../src-main/trib/subcommands/backup.ts'
+import { listAllJournals } from '../../../src-main/trib/api.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
 import { fill } from './import-lab.ts'
@@ -69,7 +71,9 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('fix after a move was killed',
     const names = namesIn(200, 2000)
     await fill(source, names, 'value')
     const moving = new ImportProcess(['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-199', '--yes', '--throttle', '500'], cluster.journalFolder)
-    await moving.says('Moving slot 0 from 127')
+    // A target gets copies only of slots that the journal has named for that.
+    const journalFolder = join(cluster.journalFolder, 'slotscope', 'trib')
+    await until('the second chunk is being copied', () => (listAllJournals({ journalFolder }).at(-1)?.copies.get(0)?.ranges[0]?.[0] ?? 0) > 0)
     await moving.end('SIGKILL')
     const [importing] = (await openSlots([target])).filter((slot) => names.some((name) => keySlot(name) === slot)).slice(-1)
     const copied = names.find((name) => keySlot(name) === importing)!
