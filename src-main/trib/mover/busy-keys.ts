@@ -6,6 +6,7 @@ import { typesOf, valueTexts } from './value-texts.ts'
 
 /** DEBUG DIGEST-VALUE of a key that does not exist. */
 const NO_KEY = '0'.repeat(40)
+const WHOLLY_DIGESTED: readonly Bytes[] = ['string', 'list', 'set', 'zset', 'hash', 'none']
 
 export interface BusyKeys {
   /** At both nodes, with the same value. */
@@ -16,8 +17,8 @@ export interface BusyKeys {
 
 /**
  * Finds the keys that are at both nodes, and compares their values. DEBUG DIGEST-VALUE gives the same digest whatever the encoding, but
- * newer servers refuse it by default (enable-debug-command). Then the values are read, in a form that doesn't depend on order. Streams are
- * always read, because the digest leaves out their consumer groups.
+ * newer servers refuse it by default (enable-debug-command). Then the values are read, in a form that doesn't depend on order. Streams and
+ * the types of modules are always read, because their digests leave things out: consumer groups, or the vectors of a vector set.
  */
 export async function compareBusyKeys(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
   if (keys.length === 0) return { same: [], different: [] }
@@ -25,8 +26,8 @@ export async function compareBusyKeys(source: TribNode, target: TribNode, keys: 
   if (byDigest === undefined) return compareValues(source, target, keys)
   const found = compared(keys, ...byDigest)
   const types = await typesOf(source, found.same)
-  const streams = await compareValues(source, target, found.same.filter((_, i) => types[i] === 'stream'))
-  return { same: found.same.filter((key) => !streams.different.includes(key)), different: [...found.different, ...streams.different] }
+  const read = await compareValues(source, target, found.same.filter((_, i) => !WHOLLY_DIGESTED.includes(types[i]!)))
+  return { same: found.same.filter((key) => !read.different.includes(key)), different: [...found.different, ...read.different] }
 }
 
 async function compareValues(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
