@@ -74,7 +74,11 @@ async function shardKeyCount(replica: TribNode): Promise<number> {
 export async function replicaHolding(replica: TribNode): Promise<'keys' | 'nothing' | 'never-synced'> {
   if ((await shardKeyCount(replica)) > 0) return 'keys'
   const wasNeverUp = (await infoOf(replica, 'replication')).get('master_link_down_since_seconds') === '-1'
-  return wasNeverUp || (await keyCountOf(replica)) > 0 ? 'never-synced' : 'nothing'
+  if (wasNeverUp) return 'never-synced'
+  if ((await keyCountOf(replica)) === 0) return 'nothing'
+  // A primary that is getting its first slot has keys, but serves none.
+  const { myself, lines } = await replica.view()
+  return lines.some(({ nodeId, slotRanges }) => nodeId === myself.primaryId && slotRanges.length === 0) ? 'keys' : 'never-synced'
 }
 
 /** Says so if a replica has failed to run commands of its primary since its start. @throws ConnectFailure */

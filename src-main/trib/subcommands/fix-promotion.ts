@@ -6,7 +6,7 @@ import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
 import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
 import { loadCluster } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
-import { refuseServingPrimaries } from '../lost-primaries.ts'
+import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
 import { TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
 import { replicaHolding } from '../replica-link.ts'
@@ -27,13 +27,13 @@ interface PromotionRequest extends ChangeRequest {
  * @returns how many
  */
 export async function promoteReplicas(view: ClusterView, request: PromotionRequest): Promise<number> {
-  if (orphansOf(view).length === 0) return 0
+  if (orphansOf(view, request).length === 0) return 0
   const later = await afterElection(view, request)
   try {
-    await refuseServingPrimaries(later, orphansOf(later))
-    if (orphansOf(later).length > 0 && request.withUnreachable !== true) refuseMinority(later)
+    await refuseServingPrimaries(later, orphansOf(later, request))
+    if (orphansOf(later, request).length > 0 && request.withUnreachable !== true) refuseMinority(later)
     let count = 0
-    for (const { line: dead, replicas } of orphansOf(later)) count += await promote(later, dead, await bestSuccessor(later, dead, replicas, request), request)
+    for (const { line: dead, replicas } of orphansOf(later, request)) count += await promote(later, dead, await bestSuccessor(later, dead, replicas, request), request)
     return count
   } finally {
     later.close()
@@ -50,10 +50,11 @@ interface Successor extends LoadedNode {
   readonly isStale: boolean
 }
 
-function orphansOf(view: ClusterView): Orphan[] {
-  return view.missing.flatMap((missing) => {
+/** A primary that was getting its first slot has keys, too. No election replaces it, so it counts only if the user says that it is gone. */
+function orphansOf(view: ClusterView, { withUnreachable }: PromotionRequest): Orphan[] {
+  return missingPrimaries(view).flatMap((missing) => {
     const { line } = missing
-    if (line.role !== 'primary' || line.slotRanges.length === 0) return []
+    if (line.slotRanges.length === 0 && withUnreachable !== true) return []
     const replicas = view.loaded.filter(({ myself }) => myself.primaryId === line.nodeId)
     return replicas.length === 0 ? [] : [{ ...missing, replicas }]
   })
@@ -83,11 +84,11 @@ async function bestSuccessor(view: ClusterView, dead: ClusterNodeLine, replicas:
   ])
 }
 
-async function afterElection(view: ClusterView, request: ChangeRequest): Promise<ClusterView> {
+async function afterElection(view: ClusterView, request: PromotionRequest): Promise<ClusterView> {
   const endsAt = performance.now() + ELECTION_MS
   for (;;) {
     const later = await loadCluster(view.loaded[0]!.node.address, request)
-    if (orphansOf(later).length === 0 || performance.now() > endsAt) return later
+    if (orphansOf(later, request).length === 0 || performance.now() > endsAt) return later
     later.close()
     await delay(200)
   }
@@ -110,10 +111,10 @@ function refuseMinority(view: ClusterView): void {
 
 async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced, isStale }: Successor, request: ChangeRequest): Promise<number> {
   const { voters, lost } = primariesIn(view)
-  const mode = voters > lost ? 'force' : 'takeover'
+  const mode = voters > lost && dead.slotRanges.length > 0 ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
   const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
-  const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : mode === 'takeover' ? TAKEOVER_RISK : RISK
+  const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : voters <= lost ? TAKEOVER_RISK : RISK
   onEvent({ kind: 'repair', why: found, risk })
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })
