@@ -17,6 +17,7 @@ import type { NodeTimeoutStep, Step } from './plan/step.ts'
 import { preflightIncoming } from './preflight/incoming-steps.ts'
 import type { Preflight } from './preflight/moves.ts'
 import { preflightNewReplicas } from './preflight/new-replicas.ts'
+import { refuseForgettingKeys } from './preflight/open-slots.ts'
 import { preflightPlanned } from './preflight/operation.ts'
 import { fullNodeWarning } from './preflight/room.ts'
 import { preflightUsers } from './preflight/users.ts'
@@ -239,6 +240,7 @@ function refuseStale(plan: OperationPlan, view: ClusterView): void {
   if (plan.kind !== 'create' && !plan.nodes.some(({ nodeId }) => view.loaded.some(({ myself }) => myself.nodeId === nodeId))) throw new TribRefusal('BAD_PLAN', [`[ERR] This plan is for another cluster than that of ${view.loaded[0]!.node.name}.`])
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'meet' ? step.newcomerIds : [])))
   for (const step of plan.steps) {
+    if (step.do === 'forget' && plan.kind === 'forget') refuseForgettingKeys(view, step.nodeId)
     if (step.do !== 'move-slots') continue
     const source = view.loaded.find(({ myself }) => myself.nodeId === step.sourceId)
     const owned = new Set(slotsOf(source?.myself.slotRanges ?? []))

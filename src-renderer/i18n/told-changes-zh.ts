@@ -189,6 +189,8 @@ const REFUSALS: readonly Rule[] = [
   [/^Slot (\d+) is open at (\S+), and its replica does not know that\..*$/s, (slot, node) => `槽 ${slot} 在 ${node} 上处于打开状态，而它的副本并不知道，客户端将找不到已迁走的键。请先继续迁移或修复。`],
   [/^A node has far less data than at the earlier backup, so that one is kept in (.+)$/, (folder) => `有节点的数据比上一次备份时少得多，因此上一次备份保留在 ${folder}`],
   [/^This rollback does not bring back the values that --replace has overwritten\.$/, '此次回滚不会恢复已被覆盖的值。'],
+  [/^Slot (\d+) is open at (\S+), so its keys may be at two nodes\..*$/s, (slot, node) => `槽 ${slot} 在 ${node} 上处于打开状态，它的键可能分布在两个节点上。请先继续迁移或修复。`],
+  [/^Master (\S+) does not answer\. If it was importing.*$/s, (node) => `主节点 ${node} 没有响应。如果它正在导入将要迁移的槽，恢复后会接管该槽，Valkey 会因此删除其中的键。请先恢复它；如果它已永久下线，请删除它的 nodes.conf 并让集群忘记它。`],
   [/^Fixing (.+) with (\d+) unreachable masters is dangerous.*$/s, (_, count) => `有 ${count} 个主节点无法连接。继续修复意味着放弃它们上面的键。`],
   [/^The cluster has changed since the plan was made.*$/, '制定计划之后集群已有变化，请重新制定计划。'],
   [/^there is no such plan any more: plan again$/, '该计划已失效，请重新制定计划。'],

@@ -13,6 +13,7 @@ import type { MoveSlotsStep } from '../plan/step.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
 import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
+import { refuseOpenSlots } from './open-slots.ts'
 
 const TURN_MS = 600_000
 const POLL_MS = 100
@@ -90,6 +91,7 @@ async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly
  * @throws TribRefusal, ConnectFailure
  */
 export async function preflightPlanned(view: ClusterView, moves: readonly SlotMove[], planned: readonly PlannedNode[], request: RunAccess): Promise<Preflight> {
+  await refuseOpenSlots(view, moves)
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
   const joining = planned.filter(({ nodeId }) => !members.has(nodeId) && moves.some(({ targetId }) => targetId === nodeId))
   const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), request)
