@@ -17,17 +17,18 @@ export interface BusyKeys {
 
 /**
  * Finds the keys that are at both nodes, and compares their values. DEBUG DIGEST-VALUE gives the same digest whatever the encoding, but
- * newer servers refuse it by default (enable-debug-command). Then the values are read, in a form that doesn't depend on order. Streams and
- * the types of modules are always read, because their digests leave things out: consumer groups, or the vectors of a vector set.
+ * newer servers refuse it by default (enable-debug-command). Then the values are read, in a form that doesn't depend on order. Newer types
+ * are always read. Their digests leave out consumer groups or the vectors of a vector set, and that of a sparse array blocks the server.
  */
 export async function compareBusyKeys(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
   if (keys.length === 0) return { same: [], different: [] }
-  const byDigest = await digests(source, target, keys)
+  const types = await typesOf(source, keys)
+  const { true: plain = [], false: others = [] } = Object.groupBy(keys, (_, i) => String(WHOLLY_DIGESTED.includes(types[i]!)) as 'true' | 'false')
+  const byDigest = plain.length === 0 ? undefined : await digests(source, target, plain)
   if (byDigest === undefined) return compareValues(source, target, keys)
-  const found = compared(keys, ...byDigest)
-  const types = await typesOf(source, found.same)
-  const read = await compareValues(source, target, found.same.filter((_, i) => !WHOLLY_DIGESTED.includes(types[i]!)))
-  return { same: found.same.filter((key) => !read.different.includes(key)), different: [...found.different, ...read.different] }
+  const [found, read] = [compared(plain, ...byDigest), await compareValues(source, target, others)]
+  const [same, different] = [new Set([...found.same, ...read.same]), new Set([...found.different, ...read.different])]
+  return { same: keys.filter((key) => same.has(key)), different: keys.filter((key) => different.has(key)) }
 }
 
 async function compareValues(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
