@@ -1,3 +1,4 @@
+import type { KeyFile } from '../backup/backup-folder.ts'
 import { filesToRestore } from '../backup/files-to-restore.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
@@ -6,6 +7,8 @@ import { OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { counted } from '../transcript/counted.ts'
 import { keysOfFiles } from '../verify/coming-keys.ts'
 
 /** Writes the keys of a backup to the owners of their slots. If it is repeated, it begins again with the first key. */
@@ -15,6 +18,7 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     const overwritten = context.asideFolder === undefined ? undefined : new OverwrittenValues(context.asideFolder, onEvent)
     // What is left out of the folder was named when the restore was planned.
     const files = filesToRestore(step, () => undefined)
+    refuseOtherBackup(step, files)
     const wanted = await librariesToRestore(step.folder, files, () => undefined)
     const libraries = await carryLibraries(wanted, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder: overwritten?.folder })
     await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replace: step.replace, libraries })
@@ -28,4 +32,11 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     onEvent({ kind: 'warning', text: 'Clients may have changed the restored keys, so they stay.' })
     if (asideFolder !== undefined) new OverwrittenValues(asideFolder, onEvent).tellLeft(context)
   },
+}
+
+/** A later backup may have taken its place in the folder since the restore was planned. */
+function refuseOtherBackup({ folder, keyCount }: RestoreKeysStep, files: readonly KeyFile[]): void {
+  const presentCount = files.reduce((sum, file) => sum + (file.keyCount ?? NaN), 0)
+  if (Number.isNaN(presentCount) || presentCount === keyCount) return
+  throw new TribRefusal('BAD_PLAN', [`[ERR] The backup in ${folder} has ${counted(presentCount, 'key')}, and had ${keyCount} when this restore was planned. It is another one by now.`])
 }

@@ -25,6 +25,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     }
   })
 
+  it('that has taken the place of another is not resumed with', async () => {
+    const { cluster, source, folder } = await backedUp()
+    await source.call('acl', 'setuser', 'default', '-restore')
+    const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--yes')
+    await source.call('acl', 'setuser', 'default', '+restore')
+    await source.call('set', 'b', 'one more')
+    expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
+    expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({ code: 1, stderr: expect.stringContaining('has 101 keys, and had 100') })
+  })
+
   it('is not whole without its function libraries', async () => {
     const { cluster, folder } = await backedUp()
     rmSync(join(folder, 'functions.jsonl'))
