@@ -11,7 +11,7 @@ import type { Expectation } from './expectation.ts'
 import { holdersAmong, reachable } from './holders.ts'
 import type { VerifiedScope } from './scope.ts'
 import { findKeys, takeSnapshot, type Snapshot } from './snapshot.ts'
-import { judge, type Evidence } from './verdict.ts'
+import { isDisturbed, judge, largeLossOf, type Evidence } from './verdict.ts'
 
 type Facts = Omit<Arrived, 'isComplete' | 'absentCount'>
 
@@ -70,7 +70,8 @@ export class Arrivals {
     const judged = judge(evidence)
     // Outside a cluster, one command may remove keys of any number of slots.
     const isExcused = judged.outcome === 'failed' && judged.changed.length + judged.lostLibraries.length === 0 && atSource !== undefined && atSource.since.deletes + atSource.since.flushes > 0
-    const verdict = isExcused ? { ...judged, outcome: 'unsure' as const } : judged
+    const isLost = judged.outcome !== 'verified' && isDisturbed(seen) && judged.fewerCount > largeLossOf(this.facts.keyCount)
+    const verdict = isLost ? { ...judged, outcome: 'failed' as const, hasLostKeys: true } : isExcused ? { ...judged, outcome: 'unsure' as const } : judged
     return { evidence, verdict, arrived: { ...this.facts, isComplete: verdict.outcome === 'verified' && (verdict.fewerCount === 0 || verdict.activity.evicted === 0), absentCount: verdict.fewerCount } }
   }
 

@@ -124,7 +124,11 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
 
 /** After a restart, a flush or a failover, a large loss is far more likely their doing than that of a few commands. */
 function mostDoubt(evidence: Evidence): number {
-  return isDisturbed(evidence) && evidence.isPartial !== true ? DISTURBED_SHARE * keyCountOf(evidence.before) + SUSPECT_KEYS : Infinity
+  return isDisturbed(evidence) && evidence.isPartial !== true ? largeLossOf(keyCountOf(evidence.before)) : Infinity
+}
+
+export function largeLossOf(keyCount: number): number {
+  return DISTURBED_SHARE * keyCount + SUSPECT_KEYS
 }
 
 /** Whether a primary was restarted, flushed or replaced. */
