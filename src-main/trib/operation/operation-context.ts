@@ -37,6 +37,8 @@ export interface OperationVerification extends MoveVerification {
   refuseEvictions(): Promise<void>
   /** Warns, and keeps the operation from ending with `[OK]`. */
   doubt(text: string): void
+  /** The same, and a resume or rollback repeats it. */
+  doubtForGood(text: string): void
   /** Call it after the last step. @throws TribRefusal KEYS_MISSING */
   finish(): Promise<Verified>
 }

@@ -9,6 +9,7 @@ import { librariesToCarry } from '../function-libraries.ts'
 import { BigImportKeys } from '../import/big-import-keys.ts'
 import { BringBack } from '../import/bring-back.ts'
 import { connectSource } from '../import/import-source.ts'
+import { longerLivedKeys } from '../import/later-expiries.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { refuseMisdirection } from '../import/refuse-misdirection.ts'
 import { restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
@@ -231,8 +232,8 @@ class ImportRun {
     for (const [i, ownerId] of targets.entries()) {
       if (this.reachedIds.has(ownerId)) continue
       const key = keys[i]!
-      const reply = await source.send(migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, copy: true, credentials }), settings.migrateTimeoutMs * 2)
-      await refuseMisdirection(source, await nodes.get(ownerId), key, reply)
+      const command = migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, copy: true, credentials })
+      const reply = await refuseMisdirection(source, await nodes.get(ownerId), key, () => source.send(command, settings.migrateTimeoutMs * 2))
       const isBusy = reply.type === 'error' && reply.message.includes('BUSYKEY')
       if (isBusy || replyBytes(reply) === 'OK') this.reachedIds.add(ownerId)
       if (!isBusy) replies.set(key, reply)
@@ -248,6 +249,7 @@ class ImportRun {
     if (!this.unsure.has(key) || !message.includes('BUSYKEY')) return false
     const owner = await this.context.nodes.get(targetId)
     const { same } = await compareBusyKeys(this.source, owner, [key])
+    for (const { endsAtMs } of await longerLivedKeys(this.source, owner, same)) await owner.run(endsAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, String(endsAtMs - Date.now())])
     if (!this.step.copy) await dropCopies({ holder: this.source, owner, keys: same, onEvent: this.context.onEvent })
     return same.length > 0
   }

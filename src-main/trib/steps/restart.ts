@@ -55,7 +55,7 @@ async function refuseLostUsers(node: TribNode, before: Users, { verification }: 
   if (names.length === 0) return
   const text = changedUsersText(node, names)
   // An upgrade may list the same rights in other words, but not the same login.
-  if (names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubt(text)
+  if (names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubtForGood(text)
   throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
 }
 
@@ -63,7 +63,7 @@ async function refuseLostUsers(node: TribNode, before: Users, { verification }: 
 async function doubtLostUsers(node: TribNode, userNames: readonly string[], { verification }: StepContext): Promise<void> {
   const after = await usersOf(node)
   const lost = userNames.filter((name) => after?.has(name) === false)
-  if (lost.length > 0) verification?.doubt(changedUsersText(node, lost))
+  verification?.doubtForGood(lost.length > 0 ? changedUsersText(node, lost) : `${node.name} was restarted before this resume. Its ACL users' passwords and rules could not be compared.`)
 }
 
 function changedUsersText({ name }: TribNode, userNames: readonly string[]): string {

@@ -16,6 +16,8 @@ export interface Baseline {
   readonly failedCount?: number | undefined
   /** Keys that were missing when the user went on all the same. */
   readonly writtenOffCount: number
+  /** Warnings that a later process could not find again. */
+  readonly lastingDoubts?: readonly string[] | undefined
 }
 
 /** Undefined if there is none, as for operations of earlier releases, or if a power cut has left it empty. */

@@ -62,6 +62,7 @@ class Verification implements OperationVerification {
   private readonly movedSlots = new Map<string, number[]>()
   private readonly others = new EvictionWatch()
   private hasDoubts = false
+  private readonly lastingDoubts = new Set<string>()
   private arrivals: Arrivals | undefined
   private arrived: Arrived | undefined
   private writtenOffCount = 0
@@ -93,6 +94,8 @@ class Verification implements OperationVerification {
     const comparison = kept === undefined ? await Comparison.begin(scope, context) : new Comparison(kept.snapshot, kept.activity, scope, context)
     const verification = new Verification(request, scope, context, comparison)
     if (kept !== undefined) await comparison.readCounters(undefined, !kept.isAtRest)
+    for (const text of kept?.lastingDoubts ?? []) verification.lastingDoubts.add(text)
+    for (const text of verification.lastingDoubts) verification.doubt(text)
     verification.writtenOffCount = kept?.writtenOffCount ?? 0
     if (kept?.failedCount !== undefined) await verification.reviewFailure()
     verification.evictedEarlier = verification.comparison.activity
@@ -158,6 +161,13 @@ class Verification implements OperationVerification {
     this.context.onEvent({ kind: 'warning', text })
   }
 
+  doubtForGood(text: string): void {
+    if (this.lastingDoubts.has(text)) return
+    this.lastingDoubts.add(text)
+    this.doubt(text)
+    this.save(false)
+  }
+
   async finish(): Promise<Verified> {
     await settle(this.context)
     const compared = await this.comparison.compareAll()
@@ -220,7 +230,7 @@ class Verification implements OperationVerification {
   private save(isAtRest: boolean): void {
     const { before, activity } = this.comparison
     const writtenOffCount = [...this.evictedCounts.values()].reduce((sum, count) => sum + count, this.writtenOffCount)
-    saveBaseline(pathOf(this.request, 'json'), { version: 1, snapshot: before, activity, isAtRest, failedCount: this.failure?.count, writtenOffCount })
+    saveBaseline(pathOf(this.request, 'json'), { version: 1, snapshot: before, activity, isAtRest, failedCount: this.failure?.count, writtenOffCount, lastingDoubts: [...this.lastingDoubts] })
   }
 }
 

@@ -1,4 +1,7 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { MovedKeys } from '../../../src-main/trib/import/moved-keys.ts'
 import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
@@ -24,6 +27,26 @@ async function valuesAt(node: TestNode): Promise<unknown[]> {
 async function unfinished(cluster: TribCluster): Promise<string> {
   return /^import-\S+/m.exec((await cluster.trib('resume')).stdout)![0]
 }
+
+describe.skipIf(isKindMissing('redis-7.4', 'a resumed import'))('a key that arrived although its MIGRATE timed out', () => {
+  it('gets the expiry that a client has given it at the source since', async () => {
+    const { cluster, server, from } = await withServer()
+    const owner = cluster.nodes[0]!
+    await server.call('set', 'b', 'value', 'ex', 600)
+    await owner.call('acl', 'setuser', 'default', '-restore')
+    const { stderr } = await cluster.trib(...from)
+    await owner.call('acl', 'setuser', 'default', '+restore')
+    // As a timeout leaves it: sent, with no word of its fate, and at both ends.
+    const folder = join(cluster.journalFolder, 'slotscope', 'trib')
+    const moved = MovedKeys.open(join(folder, readdirSync(folder).find((name) => name.endsWith('.keys'))!))
+    moved.sent(['b'])
+    moved.close()
+    await owner.call('set', 'b', 'value', 'ex', 600)
+    await server.call('expire', 'b', 86_400)
+    expectSuccess(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!))
+    expect([Number(await owner.call('ttl', 'b')) > 86_000, await sizesOf(server)]).toEqual([true, [0]])
+  })
+})
 
 describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cluster's own values", () => {
   it('are all back after a live import with --replace was killed', async () => {

@@ -69,6 +69,27 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect(await cluster.nodes[0]!.call('get', 'b')).toBe('production')
   })
 
+  it('leaves a copy that a client has renewed when it is rolled back', async () => {
+    const { cluster, server, from } = await withServer()
+    for (const key of ['{b}renewed', '{b}same']) await server.call('set', key, 'value', 'ex', 3600)
+    const operation = operationOf(await cluster.trib(...from, '--live', '--yes'))
+    await cluster.nodes[0]!.call('persist', '{b}renewed')
+    expectSuccess(await cluster.trib('rollback', operation, '--yes'))
+    expect(await cluster.nodes[0]!.call('keys', '*')).toEqual(['{b}renewed'])
+  })
+
+  it('saves the copies of keys that are written anew after a flush, and a resume still says so', async () => {
+    const { cluster, server, live } = await withServer()
+    await server.call('set', 'b', 'old')
+    const running = live()
+    await running.says('now follows')
+    await server.call('eval', 'redis.call("flushdb") redis.call("set", "b", "new")', 0)
+    await running.says('may have lost writes')
+    await running.end('SIGINT')
+    expect(running.output).toContain('They may be newer, so they are saved')
+    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toMatch(/may have lost writes.*Not fully verified/s)
+  })
+
   it('saves what clients have written to a copy, each time that it overwrites it', async () => {
     const { cluster, server, live } = await withServer()
     const owner = cluster.nodes[0]!

@@ -222,7 +222,8 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
     /** Runs trib slowly, and does something to the cluster once the first keys are there. */
     async function meanwhile(args: readonly string[], act: () => Promise<unknown>): Promise<{ code: number | null; output: string }> {
       const running = new ImportProcess([...args, '--throttle', '1000'], cluster.journalFolder)
-      await until('keys arrive', async () => Number(await owner.call('dbsize')) > 0, 30_000)
+      // The very first is only an import's probe, which is sent again.
+      await until('keys arrive', async () => Number(await owner.call('dbsize')) > 10, 30_000)
       await act()
       return { code: await running.end(), output: running.output }
     }

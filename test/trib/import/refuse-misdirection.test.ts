@@ -12,6 +12,6 @@ it.each([
   ['has expired at both', OK, 0n, 0n, false],
   ['could not be sent', error('IOERR error or timeout'), 1n, 0n, false],
 ])('a copy that %s', async (_, reply, atSource, atOwner, isRefused) => {
-  const outcome = await refuseMisdirection(node('s:1', atSource), node('o:1', atOwner), 'key', reply).then(() => '', String)
+  const outcome = await refuseMisdirection(node('s:1', atSource), node('o:1', atOwner), 'key', async () => reply).then(() => '', String)
   expect(outcome.includes('s:1 reaches another server at o:1')).toBe(isRefused)
 })

@@ -50,6 +50,8 @@ export class CopyRecord {
   hasReportedEmptied = false
   /** Names the process that the copies were last compared with. */
   sourceHistory: string | undefined
+  /** This process has found its source restarted, emptied or replaced. */
+  hasNewSource = false
   private readonly copies = new Map<Bytes, string>()
   /** Of the payloads that were sent for the unsure keys. Records of earlier releases have none. */
   private readonly checksums = new Map<Bytes, number>()
@@ -118,6 +120,7 @@ export class CopyRecord {
   }
 
   follows(history: string): void {
+    this.hasNewSource ||= this.sourceHistory !== undefined
     this.sourceHistory = history
     this.append(['source', history])
   }

@@ -8,6 +8,7 @@ import type { TribNode } from '../../trib-node.ts'
 import { readActivity } from '../../verify/activity.ts'
 import { infoOf } from './info-of.ts'
 import type { CopierParts } from './live-copier.ts'
+import { lostWritesWarning } from './live-words.ts'
 import { readCopies } from './read-copies.ts'
 
 const BATCH = 500
@@ -35,7 +36,7 @@ export async function saveDifferingCopies(parts: Parts): Promise<void> {
     if (savedCount > 0) {
       const command = shellLine(['restore', '--replace', nodes.nameOf(nodes.primaryIds[0]!), folder])
       onEvent({ kind: 'warning', text: `The cluster has other values than ${source.name} for ${savedCount} of its keys. They may be newer, so they are saved. To bring them back: ${command}` })
-      verification?.doubt(`${source.name} may have lost writes in a restart, a flush or a failover.`)
+      verification?.doubtForGood(lostWritesWarning(source.name))
     }
   }
   if (history !== undefined) record.follows(history)

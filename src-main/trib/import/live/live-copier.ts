@@ -17,6 +17,7 @@ import type { TribNode } from '../../trib-node.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { LiveSource } from './live-source.ts'
+import { lostWritesWarning } from './live-words.ts'
 import { mayBeStream, readCopies, type SourceKey } from './read-copies.ts'
 
 /** So many batches are on their way at a time: one is read while others are written. */
@@ -273,10 +274,11 @@ export class LiveCopier {
   }
 
   private async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
-    const { source, context: { asideFolder, onEvent } } = this.parts
+    const { source, context: { asideFolder, onEvent, verification } } = this.parts
     if (asideFolder === undefined || (await keepAside(owner, keys, asideFolder)).length === 0 || this.hasSaved) return
     this.hasSaved = true
     onEvent({ kind: 'warning', text: `Copies of keys that ${source.name} no longer has are saved in ${asideFolder}, and then deleted.` })
+    if (this.parts.record.hasNewSource) verification?.doubtForGood(lostWritesWarning(source.name))
   }
 }
 

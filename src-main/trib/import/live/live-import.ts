@@ -210,7 +210,11 @@ export class LiveImport {
     await this.source.feed.catchUp()
     const { keys, isFlushed, isCut, sinceMs } = this.source.feed.take()
     this.needsLook = isCut
-    if (isFlushed) await this.refuseEmptied().then(() => this.copier.dropGone())
+    if (isFlushed) {
+      await this.refuseEmptied()
+      await saveDifferingCopies({ source: this.source, cluster: this.cluster, record: this.record, context: this.context })
+      await this.copier.dropGone()
+    }
     await this.copier.copy([...new Set([...keys, ...silent])], { isTold: true })
     this.meter.caughtUp({
       keyCount: this.record.keyCount,

@@ -20,8 +20,12 @@ export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   ]
 }
 
+export function lostWritesWarning(source: string): string {
+  return `${source} may have lost writes in a restart, a flush or a failover.`
+}
+
 export function rewriteWarning(source: string): string {
-  return `At the switch-over, ${source} and its replicas rewrite their configuration files (CONFIG REWRITE), so that they refuse writes after a restart, too. That saves passwords from their command lines there, and may make the files readable by all.`
+  return `At the switch-over, ${source} and its replicas rewrite their configuration files (CONFIG REWRITE), so that they refuse writes after a restart, too. That saves their users and passwords there, which then count instead of requirepass, and may make the files readable by all.`
 }
 
 export interface SwitchedEnd {

@@ -2,6 +2,7 @@ import type { Bytes } from '../../../engine/bytes.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { sealsAt, takeBackCopies, type CopyOutcome } from '../../safe-deletion.ts'
+import { longerLivedKeys } from '../later-expiries.ts'
 import { restoreOverwritten } from '../restore-overwritten.ts'
 import { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
@@ -57,9 +58,11 @@ export class TakeBack {
   private async takeBatch(keys: readonly Bytes[], source: LiveSource, cluster: ClusterSide): Promise<Bytes[]> {
     const { record, context } = this
     const copies = keys.map((key) => ({ key, seal: record.get(key)!.seal }))
-    const outcomes = await cluster.atOwners(copies, (owner, own) =>
-      takeBackCopies({ source: source.node, owner, copies: own, whose: 'there', onEvent: context.onEvent }),
-    )
+    const outcomes = await cluster.atOwners(copies, async (owner, own) => {
+      const renewed = new Set((await longerLivedKeys(owner, source.node, own.map(({ key }) => key))).map(({ key }) => key))
+      const found = await takeBackCopies({ source: source.node, owner, copies: own.filter(({ key }) => !renewed.has(key)), whose: 'there', onEvent: context.onEvent })
+      return own.map(({ key }) => (renewed.has(key) ? undefined : found.shift()))
+    })
     const left = copies.filter(({ key }) => outcomes.get(key)?.kind !== 'done')
     // A copy may also have expired.
     const there = await cluster.atOwners(left, (owner, own) =>
