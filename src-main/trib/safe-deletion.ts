@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../engine/bytes.ts'
-import { replyBytes, type RespValue } from '../engine/resp/reply-value.ts'
+import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
 import { keyCountOf } from './databases.ts'
 import type { TribListener } from './event.ts'
 import { STREAM_WITHOUT_PRODUCER_IDS } from './import/live/stream-seal.ts'
@@ -72,6 +72,28 @@ export async function dropOwnCopies(request: CopiesToDrop): Promise<DroppedCopie
  */
 export function dropKept(request: Omit<CopiesToDrop, 'owner'>, path: string): Promise<void> {
   return deleteSeen(request, request.keys, path)
+}
+
+/**
+ * Deletes a key that clients can reach, in a transaction that fails if one of them writes to it after `isSafe` was called.
+ * @param isSafe whether `owner` has the same value
+ * @returns whether it was deleted; undefined if it is safe, but this user may not run such a transaction
+ * @throws ConnectFailure, and what `isSafe` throws
+ */
+export async function dropUnlessChanged({ holder, owner, onEvent }: Omit<CopiesToDrop, 'keys'>, key: Bytes, isSafe: () => Promise<boolean>): Promise<boolean | undefined> {
+  const isWatched = (await holder.send(['WATCH', key], PATIENT_MS)).type !== 'error'
+  try {
+    if (!(await isSafe())) return false
+    if (!isWatched || (await holder.send(['MULTI'], PATIENT_MS)).type === 'error') return undefined
+    const [, done] = await holder.sendAll([['DEL', key], ['EXEC']], PATIENT_MS)
+    if (done?.type === 'error') return undefined
+    const isDropped = replyItems(done)?.[0]?.type === 'integer'
+    if (isDropped) onEvent({ kind: 'deletion', node: holder.name, seenAt: owner.name, keys: [key] })
+    return isDropped
+  } finally {
+    // It would make the next transaction on this connection fail.
+    if (isWatched && holder.isOpen) await holder.send(['UNWATCH'], PATIENT_MS)
+  }
 }
 
 /**

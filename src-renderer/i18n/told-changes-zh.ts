@@ -152,6 +152,7 @@ const REFUSALS: readonly Rule[] = [
   [/^Master (\S+) is gone, and its replica (\S+) ha[sd] (?:had no|lost its) link.*$/, (primary, replica) => `主节点 ${primary} 已消失，而它的副本 ${replica} 在此之前就已断开连接。如果由该副本接管，主节点恢复后会丢弃之后的写入。`],
   [/^Node (\S+) is no longer at (\S+), where (\S+) answers now\.$/, (nodeId, address, otherId) => `节点 ${nodeId} 已不在 ${address}，现在该地址上是 ${otherId}。`],
   [/^(\S+) reaches another server at (\S+) than this machine does\. A copy.*$/, (source, node) => `${source} 通过 ${node} 访问到的服务器与本机不同。可能有一个键的副本被发送到了那里。`],
+  [/^The imported keys stay in the cluster\.$/, '已导入的键仍留在集群中。'],
   [/^trib cannot use master (\S+), but the cluster has not lost it\..*$/, (node) => `trib 无法使用主节点 ${node}，但集群仍能联系到它。如果由其他节点取代，它会丢弃自己的键。`],
   [/^Give trib access to it\. If it hangs.*$/, '请让 trib 能够访问它。如果它没有响应，请在节点超时之后再次修复。'],
   [/^(.+) and (.+) have different values of (.+)\. Nothing was restored\.$/, (one, other, key) => `${one} 和 ${other} 中 ${key} 的值不同。未恢复任何内容。`],

@@ -16,7 +16,7 @@ const GUARD_TEXT = 'Newer Slotscope only'
 /** The function libraries of a backup, if there are any. */
 export const LIBRARY_FILE = 'functions.jsonl'
 
-const LAYOUT_FILE = 'nodes.json'
+export const LAYOUT_FILE = 'nodes.json'
 const KEY_FILE = /^(?:keys-(?!-)|db(\d+)-keys-).*\.jsonl(\.part)?$/
 
 export interface KeyFile {

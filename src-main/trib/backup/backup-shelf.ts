@@ -5,7 +5,7 @@ import { asciiTrim } from '../../engine/ascii.ts'
 import type { KnownBackup } from '../change-data.ts'
 import type { JournalPlace } from '../operation/data-folder.ts'
 import { TribRefusal } from '../refusal.ts'
-import { keyFilesIn } from './backup-folder.ts'
+import { keyFilesIn, LAYOUT_FILE } from './backup-folder.ts'
 
 /* Where the app keeps backups. It has no working folder that users would know, so a plain name means a folder beside the journals. */
 
@@ -41,7 +41,7 @@ export function refuseUnfitFolder(folder: string): void {
   let nearest = folder
   while (!existsSync(nearest) && nearest !== dirname(nearest)) nearest = dirname(nearest)
   if (!isWritableFolder(nearest)) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${nearest} is not a folder that you may write to.`])
-  if (nearest === folder && (keyFilesIn(folder).length > 0 || existsSync(join(folder, 'nodes.json')))) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is a backup in ${folder} already. Choose another folder.`])
+  if (nearest === folder && (keyFilesIn(folder).length > 0 || existsSync(join(folder, LAYOUT_FILE)))) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is a backup in ${folder} already. Choose another folder.`])
 }
 
 function isWritableFolder(path: string): boolean {

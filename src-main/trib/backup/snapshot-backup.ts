@@ -6,12 +6,12 @@ import { textOfFile } from '../../explorer/user-text.ts'
 import type { TribListener } from '../event.ts'
 import { libraryNameOf } from '../function-libraries.ts'
 import { TribRefusal } from '../refusal.ts'
+import { LAYOUT_FILE } from './backup-folder.ts'
 import { notWhole } from './key-counts.ts'
 import type { KeyBatch } from './stored-key.ts'
 
 /* Backups that consist of RDB files: those of `redis-cli --cluster backup` and of `slotscope cli --rdb`, or files copied from servers. */
 
-const LAYOUT = 'nodes.json'
 const OF_A_NODE = /^(redis|valkey)-node-.*-[0-9a-f]{40}\.rdb$/
 const BATCH_KEYS = 500
 
@@ -38,14 +38,14 @@ export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribLis
 
 /** @throws TribRefusal unless a backup has the files of all primaries of its layout */
 export function refuseMissingPrimaries(folder: string, primaryCount: number, presentCount: number): void {
-  if (primaryCount === 0) throw notWhole(folder, `${LAYOUT} is missing or damaged`)
+  if (primaryCount === 0) throw notWhole(folder, `${LAYOUT_FILE} is missing or damaged`)
   if (presentCount < primaryCount) throw notWhole(folder, `it has files of ${presentCount} of its ${primaryCount} primaries`)
 }
 
 /** Read as text, because redis-cli doesn't always write valid JSON. */
 export function primaryIdsIn(folder: string): string[] {
-  const path = join(folder, LAYOUT)
-  const text = existsSync(path) ? readable(LAYOUT, () => textOfFile(readFileSync(path))) : ''
+  const path = join(folder, LAYOUT_FILE)
+  const text = existsSync(path) ? readable(LAYOUT_FILE, () => textOfFile(readFileSync(path))) : ''
   if (!/\}[ \t-\r]*\][ \t-\r]*$/.test(text)) return []
   return Array.from(text.matchAll(/"name": *"([0-9a-f]{40})"[^{}]*?"replicate": *null/g), (match) => match[1]!)
 }

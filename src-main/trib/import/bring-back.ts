@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { keySizes } from '../mover/big-keys.ts'
@@ -10,6 +11,8 @@ import type { ImportKeysStep } from '../plan/step.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
+import { dropEqualCopies } from './equal-copies.ts'
+import { isBusy, sendFirstKey } from './first-key.ts'
 import { readMovedKeys, type MovedBatch } from './moved-keys.ts'
 import { SlotOwners } from './slot-owners.ts'
 
@@ -18,7 +21,7 @@ const MOST_NAMED = 10
 
 /**
  * Moves the keys that an import brought in back to their server, with the values they have now, whoever changed them. If the server has a
- * key of that name again, both keys stay where they are: neither replaces the other.
+ * key of that name again with another value, both keys stay where they are.
  */
 export class BringBack {
   private readonly source: TribNode
@@ -79,7 +82,7 @@ export class BringBack {
       if (here.length === 0) continue
       const busy = new Set(await present(this.source, here))
       // If a batch was cut short, a key at both places was never moved: the cluster had its own.
-      if (isSettled) this.left.push(...[...busy].map(keyText))
+      if (isSettled) count += await this.settleBusy(owner, [...busy])
       const free = here.filter((key) => !busy.has(key))
       while (free.length > 0) {
         const some = free.splice(0, this.room?.mostKeysAtOnce ?? free.length)
@@ -90,34 +93,44 @@ export class BringBack {
     return count
   }
 
-  private async send(owner: TribNode, ownerId: string, keys: readonly Bytes[]): Promise<number> {
-    await shortenFarExpiries(owner, keys, this.context.onEvent)
-    const [probe] = keys
-    if (!this.reaching.has(ownerId)) await this.refuseOtherServer(owner, probe!)
-    const isProbed = !this.reaching.has(ownerId)
-    this.reaching.add(ownerId)
-    const replies = await owner.sendAll(keys.map((key) => this.command(key, { replace: isProbed && key === probe })), this.context.settings.migrateTimeoutMs * 2)
-    const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
-    if (refused !== undefined) throw commandFailed(owner, 'MIGRATE', refused)
-    this.left.push(...keys.filter((_, i) => replies[i]!.type === 'error').map(keyText))
-    return replies.filter(({ type }) => type !== 'error').length
+  /** An interrupted rollback may have left a key at both ends. @returns how many such keys there were */
+  private async settleBusy(owner: TribNode, keys: readonly Bytes[]): Promise<number> {
+    const dropped = new Set(await dropEqualCopies({ holder: owner, owner: this.source, keys, onEvent: this.context.onEvent }))
+    this.left.push(...keys.filter((key) => !dropped.has(key)).map(keyText))
+    return dropped.size
   }
 
-  /**
-   * The source's address is the one that works from this machine. From a node it may lead to another server. So a copy of one key goes
-   * first, and must be seen to arrive.
-   */
-  private async refuseOtherServer(owner: TribNode, key: Bytes): Promise<void> {
-    const reply = await owner.send(this.command(key, { copy: true }), this.context.settings.migrateTimeoutMs * 2)
-    if (reply.type === 'error') throw commandFailed(owner, 'MIGRATE', reply)
-    if ((await present(this.source, [key])).length === 1 || (await present(owner, [key])).length === 0) return
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${owner.name} reaches another server at ${this.source.name} than this machine does. The imported keys stay in the cluster.`])
+  private async send(owner: TribNode, ownerId: string, keys: readonly Bytes[]): Promise<number> {
+    await shortenFarExpiries(owner, keys, this.context.onEvent)
+    const first: RespValue[] = []
+    while (!this.reaching.has(ownerId) && first.length < keys.length) first.push(await this.sendFirst(owner, ownerId, keys[first.length]!))
+    const rest = keys.slice(first.length).map((key) => this.command(key, {}))
+    const replies = [...first, ...(rest.length === 0 ? [] : await owner.sendAll(rest, this.context.settings.migrateTimeoutMs * 2))]
+    for (const reply of replies) refuseFailure(owner, reply)
+    this.left.push(...keys.filter((_, i) => isBusy(replies[i]!)).map(keyText))
+    return replies.filter((reply) => replyBytes(reply) === 'OK').length
+  }
+
+  private async sendFirst(owner: TribNode, ownerId: string, key: Bytes): Promise<RespValue> {
+    const { onEvent, settings } = this.context
+    const reply = await sendFirstKey({
+      sender: owner, receiver: this.source, key, isCopied: false, onEvent,
+      migrate: (how) => owner.send(this.command(key, how), settings.migrateTimeoutMs * 2),
+      advice: 'The imported keys stay in the cluster.',
+    })
+    refuseFailure(owner, reply)
+    if (replyBytes(reply) !== 'NOKEY') this.reaching.add(ownerId)
+    return reply
   }
 
   private command(key: Bytes, how: { readonly copy?: boolean; readonly replace?: boolean }): Bytes[] {
     const { host, port, db } = this.step
     return migrateCommand({ target: { host, port }, keys: [key], db, timeoutMs: this.context.settings.migrateTimeoutMs, ...how, credentials: this.context.sourceAccess?.credentials })
   }
+}
+
+function refuseFailure(owner: TribNode, reply: RespValue): void {
+  if (reply.type === 'error' && !isBusy(reply)) throw commandFailed(owner, 'MIGRATE', reply)
 }
 
 /**

@@ -7,12 +7,12 @@ import { KeyRestorer } from '../backup/key-restorer.ts'
 import { readLibraryFile } from '../backup/library-file.ts'
 import { overwrittenByImport } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
-import { compareBusyKeys } from '../mover/busy-keys.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { refuseStopped } from '../refusal.ts'
-import { dropCopies, whatIsThere } from '../safe-deletion.ts'
+import { whatIsThere } from '../safe-deletion.ts'
 import { counted } from '../transcript/counted.ts'
 import type { TribNode } from '../trib-node.ts'
+import { dropEqualCopies } from './equal-copies.ts'
 
 /**
  * The end of a rollback: brings back what the import had overwritten. A key that is there stays, so the value that was saved first counts.
@@ -48,7 +48,7 @@ async function clearWay(folders: readonly string[], source: TribNode, owners: Ke
           const former = new Map(own.map(({ key, dump }) => [key, dump]))
           const { stored } = await readKeys(owner, await whatIsThere(owner, [...former.keys()]), new Set())
           const changed = stored.filter(({ key, dump }) => dump !== former.get(key)).map(({ key }) => key)
-          const { dropped } = await dropCopies({ holder: owner, owner: source, keys: (await compareBusyKeys(source, owner, changed)).same, onEvent })
+          const dropped = await dropEqualCopies({ holder: owner, owner: source, keys: changed, onEvent })
           otherCount += changed.length - dropped.length
         }
       }

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
+import { OBJECT_TYPE } from '../../engine/replication/rdb/object-type.ts'
 import { FOOTER_BYTES, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
@@ -32,7 +33,6 @@ const UNREADABLE = /payload version|Bad data format/
 const LAST_VERSION_WITHOUT_FUNCTIONS = 9
 const LAST_SHARED_VERSION = 11
 const FIRST_VALKEY_VERSION = 80
-const MODULE_TYPE_BYTE = 7
 
 /**
  * A payload of each type in a sample of a node's keys. Without any, a string as the node would dump it.
@@ -132,7 +132,7 @@ export async function loadsAtReplica(replica: TribNode, payloads: readonly Paylo
 }
 
 export function isOfModule({ dump }: Payload): boolean {
-  return dump.charCodeAt(0) === MODULE_TYPE_BYTE
+  return dump.charCodeAt(0) === OBJECT_TYPE.module2
 }
 
 /** Whether a replica can load all that its primary can. @throws ConnectFailure */

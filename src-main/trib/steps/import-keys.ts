@@ -8,22 +8,21 @@ import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { BigImportKeys } from '../import/big-import-keys.ts'
 import { BringBack } from '../import/bring-back.ts'
+import { dropEqualCopies, levelEqualCopy } from '../import/equal-copies.ts'
+import { isBusy, sendFirstKey } from '../import/first-key.ts'
 import { connectSource } from '../import/import-source.ts'
-import { longerLivedKeys } from '../import/later-expiries.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
-import { refuseMisdirection } from '../import/refuse-misdirection.ts'
 import { restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
-import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
-import { dropCopies, whatIsThere } from '../safe-deletion.ts'
+import { whatIsThere } from '../safe-deletion.ts'
 import { serverWords } from '../server-words.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keysOfServer } from '../verify/coming-keys.ts'
@@ -214,29 +213,29 @@ class ImportRun {
     if (refused?.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
   }
 
-  /** A key whose probe has failed stays, because nothing shows where it would go. @returns the source's reply for each key */
+  /** @returns the source's reply for each key */
   private async send(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<RespValue[]> {
     const { nodes, access: { credentials }, settings } = this.context
-    const probes = await this.probe(keys, targets, timeoutMs)
-    const isCopied = (key: Bytes): boolean => replyBytes(probes.get(key)) === 'OK'
-    const mayGo = (key: Bytes): boolean => !probes.has(key) || isCopied(key)
-    const commands = keys.flatMap((key, i) => (mayGo(key) ? [migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key) || isCopied(key), credentials })] : []))
+    const first = await this.sendFirstKeys(keys, targets, timeoutMs)
+    const commands = keys.flatMap((key, i) => (first.has(key) ? [] : [migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key), credentials })]))
     const replies = commands.length === 0 ? [] : await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
-    return keys.map((key) => (mayGo(key) ? replies.shift()! : probes.get(key)!))
+    return keys.map((key) => first.get(key) ?? replies.shift()!)
   }
 
-  /** Sends a copy of one key after the other to each node, until one is seen there. @returns the replies, but for keys that the node had already */
-  private async probe(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<Map<Bytes, RespValue>> {
-    const { source, context: { nodes, access: { credentials }, settings } } = this
+  /** Sends one key after the other to each node, until one is seen there. @returns the replies, but for keys that the node had already */
+  private async sendFirstKeys(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<Map<Bytes, RespValue>> {
+    const { source, context: { nodes, access: { credentials }, settings, onEvent } } = this
     const replies = new Map<Bytes, RespValue>()
     for (const [i, ownerId] of targets.entries()) {
       if (this.reachedIds.has(ownerId)) continue
       const key = keys[i]!
-      const command = migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, copy: true, credentials })
-      const reply = await refuseMisdirection(source, await nodes.get(ownerId), key, () => source.send(command, settings.migrateTimeoutMs * 2))
-      const isBusy = reply.type === 'error' && reply.message.includes('BUSYKEY')
-      if (isBusy || replyBytes(reply) === 'OK') this.reachedIds.add(ownerId)
-      if (!isBusy) replies.set(key, reply)
+      const reply = await sendFirstKey({
+        sender: source, receiver: await nodes.get(ownerId), key, isCopied: this.step.copy, onEvent,
+        migrate: (how) => source.send(migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, ...how, credentials }), settings.migrateTimeoutMs * 2),
+        advice: 'Use --live, which copies the keys through this machine.',
+      })
+      if (isBusy(reply) || replyBytes(reply) === 'OK') this.reachedIds.add(ownerId)
+      if (!isBusy(reply)) replies.set(key, reply)
     }
     return replies
   }
@@ -247,18 +246,15 @@ class ImportRun {
 
   private async arrivedBefore(key: Bytes, targetId: string, message: Bytes): Promise<boolean> {
     if (!this.unsure.has(key) || !message.includes('BUSYKEY')) return false
-    const owner = await this.context.nodes.get(targetId)
-    const { same } = await compareBusyKeys(this.source, owner, [key])
-    for (const { endsAtMs } of await longerLivedKeys(this.source, owner, same)) await owner.run(endsAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, String(endsAtMs - Date.now())])
-    if (!this.step.copy) await dropCopies({ holder: this.source, owner, keys: same, onEvent: this.context.onEvent })
-    return same.length > 0
+    const ends = { holder: this.source, owner: await this.context.nodes.get(targetId), onEvent: this.context.onEvent }
+    return this.step.copy ? levelEqualCopy(ends, key) : (await dropEqualCopies({ ...ends, keys: [key] })).length === 1
   }
 
   private refuseFailures(keyCount: number): void {
     const [first] = this.failures
     if (first === undefined) return
-    const isBusy = this.failures.some(({ message }) => message.includes('BUSYKEY'))
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${this.failures.length} of ${keyCount} keys were not imported; the first: ${keyText(first.key)}: ${first.message}`, ...(isBusy ? [this.adviceOnBusy()] : [])])
+    const hasBusyKeys = this.failures.some(({ message }) => message.includes('BUSYKEY'))
+    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${this.failures.length} of ${keyCount} keys were not imported; the first: ${keyText(first.key)}: ${first.message}`, ...(hasBusyKeys ? [this.adviceOnBusy()] : [])])
   }
 
   private adviceOnBusy(): string {

@@ -1,6 +1,6 @@
 import { keySlot } from '../../engine/key-slot.ts'
 import { OTHER_TYPE } from '../../engine/replication/rdb/payload-facts.ts'
-import type { Arrived } from '../event.ts'
+import type { Arrived, TribEvent } from '../event.ts'
 import type { SampledKey } from '../key-sample.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -27,6 +27,7 @@ export class Arrivals {
   private readonly facts: Facts
   private readonly source: WatchedSource | undefined
   private readonly startedAtMs: number
+  private ownSourceDeletes = 0
 
   private constructor(expected: Snapshot, facts: Facts, source: WatchedSource | undefined, startedAtMs: number) {
     this.expected = expected
@@ -51,6 +52,11 @@ export class Arrivals {
     return new Arrivals(expected, facts, source && { node: source, activity: reading && firstReading(source.name, reading) }, startedAtMs)
   }
 
+  /** The source counts trib's own DEL commands with those of clients. */
+  note(event: TribEvent): void {
+    if (event.kind === 'deletion' && event.node === this.source?.node.name) this.ownSourceDeletes += event.keys.length
+  }
+
   /**
    * @param activity what the cluster's nodes have counted since the operation began
    * @throws TribRefusal, ConnectFailure
@@ -69,7 +75,7 @@ export class Arrivals {
     }
     const judged = judge(evidence)
     // Outside a cluster, one command may remove keys of any number of slots.
-    const isExcused = judged.outcome === 'failed' && judged.changed.length + judged.lostLibraries.length === 0 && atSource !== undefined && atSource.since.deletes + atSource.since.flushes > 0
+    const isExcused = judged.outcome === 'failed' && judged.changed.length + judged.lostLibraries.length === 0 && atSource !== undefined && (atSource.since.deletes > atSource.ownDeletes || atSource.since.flushes > 0)
     const isLost = judged.outcome !== 'verified' && isDisturbed(seen) && judged.fewerCount > largeLossOf(this.facts.keyCount)
     const verdict = isLost ? { ...judged, outcome: 'failed' as const, hasLostKeys: true } : isExcused ? { ...judged, outcome: 'unsure' as const } : judged
     return { evidence, verdict, arrived: { ...this.facts, isComplete: verdict.outcome === 'verified' && (verdict.fewerCount === 0 || verdict.activity.evicted === 0), absentCount: verdict.fewerCount } }
@@ -79,7 +85,7 @@ export class Arrivals {
     if (this.source?.activity === undefined) return undefined
     const now = await readActivity(this.source.node)
     // What a replica's primary deletes is deleted here, too.
-    return now && { ...withReading(this.source.activity, now, false), wasPrimary: true }
+    return now && { ...withReading({ ...this.source.activity, ownDeletes: this.ownSourceDeletes }, now, false), wasPrimary: true }
   }
 
   /** Evens out what could not be known beforehand: the name of a module's type, and when a time to live would begin. */

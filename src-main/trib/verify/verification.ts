@@ -107,6 +107,7 @@ class Verification implements OperationVerification {
   /** Is told every event of the operation. */
   note(event: TribEvent): void {
     this.comparison.note(event)
+    this.arrivals?.note(event)
   }
 
   get isDisturbed(): boolean {

@@ -73,7 +73,7 @@ describe('an import that is taken back', () => {
   it('keeps the keys if the nodes reach another server at that address', async () => {
     imported(['{a}1', '{a}2'])
     owner.next(/^MIGRATE/, 'OK', Infinity)
-    await expect(takeBack()).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 reaches another server at 127.0.0.1:7000 than this machine does. The imported keys stay in the cluster.'] })
+    await expect(takeBack()).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] 127.0.0.1:7001 reaches another server at 127.0.0.1:7000 than this machine does. A copy of one key may have gone there.', '      The imported keys stay in the cluster.'] })
     expect(owner.allKeys).toEqual(['{a}1', '{a}2'])
   })
 

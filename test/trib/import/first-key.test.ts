@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { refuseMisdirection } from '../../../src-main/trib/import/refuse-misdirection.ts'
+import { sendFirstKey } from '../../../src-main/trib/import/first-key.ts'
 
 const node = (name: string, count: bigint) => ({ name, sendAll: () => Promise.resolve([{ type: 'simple' }, { type: 'integer', value: count }]) }) as never
 const OK = { type: 'bulk', bytes: 'OK' } as const
@@ -12,6 +12,6 @@ it.each([
   ['has expired at both', OK, 0n, 0n, false],
   ['could not be sent', error('IOERR error or timeout'), 1n, 0n, false],
 ])('a copy that %s', async (_, reply, atSource, atOwner, isRefused) => {
-  const outcome = await refuseMisdirection(node('s:1', atSource), node('o:1', atOwner), 'key', async () => reply).then(() => '', String)
+  const outcome = await sendFirstKey({ sender: node('s:1', atSource), receiver: node('o:1', atOwner), key: 'key', isCopied: true, migrate: async () => reply, advice: '', onEvent() {} }).then(() => '', String)
   expect(outcome.includes('s:1 reaches another server at o:1')).toBe(isRefused)
 })

@@ -1,0 +1,62 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { dropEqualCopies } from '../../../src-main/trib/import/equal-copies.ts'
+import { sendFirstKey } from '../../../src-main/trib/import/first-key.ts'
+import { migrateCommand } from '../../../src-main/trib/mover/migrate-command.ts'
+import { TribNode } from '../../../src-main/trib/trib-node.ts'
+import { freePorts } from '../../support/free-ports.ts'
+import { startNode, type TestNode } from '../../support/redis-nodes.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+
+for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
+  describe.skipIf(isKindMissing(kind, 'keys at both ends of an import'))(`between two servers of ${kind}`, () => {
+    let from: TestNode
+    let to: TestNode
+    let sender: TribNode
+    let receiver: TribNode
+
+    beforeAll(async () => {
+      ;[from, to] = (await Promise.all((await freePorts(2)).map((port) => startNode(kind, port, ['--save', ''])))) as [TestNode, TestNode]
+      ;[sender, receiver] = (await Promise.all([from, to].map(({ port }) => TribNode.connect({ host: '127.0.0.1', port }, {})))) as [TribNode, TribNode]
+    })
+    afterAll(async () => {
+      for (const node of [sender, receiver]) node.close()
+      await Promise.all([from.stop(), to.stop()])
+    })
+    beforeEach(async () => {
+      await from.call('acl', 'setuser', 'default', '+@all')
+      await Promise.all([from.call('set', 'key', 'first'), to.call('del', 'key')])
+    })
+
+    /** @returns the values at the sender and the receiver */
+    async function send(isCopied: boolean, afterCopy: () => Promise<unknown>): Promise<unknown[]> {
+      await sendFirstKey({
+        sender, receiver, key: 'key', isCopied, advice: '', onEvent: () => undefined,
+        async migrate(how) {
+          const reply = await sender.send(migrateCommand({ target: receiver.address, keys: ['key'], timeoutMs: 5000, ...how }))
+          if (how.copy === true) await afterCopy()
+          return reply
+        },
+      })
+      return Promise.all([from.call('get', 'key'), to.call('get', 'key')])
+    }
+
+    it.each([false, true])('the first key keeps what a client writes at the receiver (copied: %s)', async (isCopied) => {
+      expect(await send(isCopied, () => to.call('set', 'key', 'newer'))).toEqual([isCopied ? 'first' : null, 'newer'])
+    })
+
+    it('the first key moves with what a client writes at the sender', async () => {
+      expect(await send(false, () => from.call('set', 'key', 'newer'))).toEqual([null, 'newer'])
+    })
+
+    it.each(['-watch', '-multi', '-del'])('the first key moves for a user with %s', async (rule) => {
+      await from.call('acl', 'setuser', 'default', rule)
+      expect(await send(false, async () => undefined)).toEqual([null, 'first'])
+    })
+
+    it('the longer life of two equal keys counts', async () => {
+      await Promise.all([from.call('expire', 'key', 9000), to.call('set', 'key', 'first', 'ex', 100)])
+      expect(await dropEqualCopies({ holder: sender, owner: receiver, keys: ['key'], onEvent: () => undefined })).toEqual(['key'])
+      expect([await from.call('exists', 'key'), Number(await to.call('ttl', 'key')) > 8000]).toEqual([0, true])
+    })
+  })
+}
