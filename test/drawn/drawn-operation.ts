@@ -12,6 +12,12 @@ export interface Places {
   readonly standalone: string
 }
 
+export interface ImportManner {
+  readonly way: 'move' | 'copy' | 'live'
+  /** The cluster has other values under some of the source's names, which are to be overwritten. */
+  readonly replaces: boolean
+}
+
 export interface DrawnOperation {
   readonly name: OperationName
   /** How many slots each of the three primaries has, in order. */
@@ -20,6 +26,7 @@ export interface DrawnOperation {
   readonly source: number
   readonly target: number
   readonly argv: (places: Places) => string[]
+  readonly importManner?: ImportManner
 }
 
 const EVEN = [5461, 5462, 5461] as const
@@ -69,7 +76,10 @@ const OPERATIONS: Readonly<Record<OperationName, (random: Seeded, options: Optio
   fix: () => ({ slotCounts: EVEN, source: 0, target: 1, argv: ({ addresses }) => ['fix', '--yes', addresses[2]!] }),
   failover: () => ({ slotCounts: EVEN, source: 0, target: 1, argv: ({ addresses }) => ['failover', '--yes', addresses[3]!] }),
   import(random) {
-    const isCopied = random.below(3) === 0
-    return { slotCounts: EVEN, source: 0, target: 1, argv: ({ standalone, addresses }) => ['import', '--yes', ...(isCopied ? ['--copy'] : []), '--from', standalone, addresses[0]!] }
+    const way = random.pick(['copy', 'move', 'move', 'live', 'live'] as const)
+    // The rollback of a copy leaves what it has overwritten.
+    const replaces = way !== 'copy' && random.below(2) === 0
+    const options = [...(way === 'move' ? [] : [`--${way}`]), ...(replaces ? ['--replace'] : [])]
+    return { slotCounts: EVEN, source: 0, target: 1, importManner: { way, replaces }, argv: ({ standalone, addresses }) => ['import', '--yes', ...options, '--from', standalone, addresses[0]!] }
   },
 }

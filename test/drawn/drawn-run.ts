@@ -35,6 +35,8 @@ const BALLAST_VALUE_BYTES = 50_000
 /** Three times what a tight target has room for. */
 const BALLAST_KEYS = (3 * TIGHT_ROOM_BYTES) / BALLAST_VALUE_BYTES
 const BALLAST_SLOTS = 4
+/** One in so many of the cluster's keys has a namesake at the source, where an import is to replace. */
+const SHARED_EVERY = 3
 const [OWN_LIBRARY, IMPORTED_LIBRARY] = ['own', 'imported']
 
 /** Carries out what a seed draws, on servers of its own, and looks at what is left. */
@@ -80,6 +82,8 @@ class DataLab {
   private readonly draw: Draw
   private readonly cluster: DrawnCluster
   private readonly writers: Writer[] = []
+  /** Writes at the source of a live import. */
+  private sourceWriter: Writer | undefined
   private expected = new Map<string, KeyState>()
   private imported = new Map<string, KeyState>()
 
@@ -120,21 +124,27 @@ class DataLab {
   startWriters(): void {
     const ports = this.cluster.nodes.slice(0, 3).map(({ port }) => port)
     for (let i = 0; i < this.draw.writerCount; i++) this.writers.push(new Writer(ports, i, this.draw.seed, this.slots()))
-    for (const writer of this.writers) writer.start()
+    if (this.draw.operation.importManner?.way === 'live') this.sourceWriter = new Writer(this.cluster.standalone!.port, this.writers.length, this.draw.seed, this.slots())
+    for (const writer of this.allWriters) writer.start()
+  }
+
+  private get allWriters(): Writer[] {
+    return this.sourceWriter === undefined ? this.writers : [...this.writers, this.sourceWriter]
   }
 
   async stopWriters(): Promise<number> {
-    const turns = await Promise.all(this.writers.map((writer) => writer.stop()))
+    const turns = await Promise.all(this.allWriters.map((writer) => writer.stop()))
     return turns.reduce((sum, count) => sum + count, 0)
   }
 
   complaints(): string[] {
-    return this.writers.flatMap(({ complaints }) => complaints)
+    return this.allWriters.flatMap(({ complaints }) => complaints)
   }
 
   /** @param isPartial where the operation was taken back: what was imported may be at either side */
   async differences(isPartial: boolean): Promise<Difference[]> {
-    const isCopied = this.draw.operation.argv(this.cluster.places).includes('--copy')
+    const { way, replaces } = this.draw.operation.importManner ?? {}
+    const imported = new Map([...this.imported, ...(this.sourceWriter?.expected() ?? [])])
     const written = this.writers.flatMap((writer) => [...writer.expected()])
     const { standalone } = this.cluster
     const holders = await this.cluster.primaries()
@@ -142,9 +152,9 @@ class DataLab {
     const source = standalone === undefined ? [] : [new ServerData(standalone.port)]
     try {
       const own = new Map([...this.expected, ...written])
-      if (!isCopied) return compareKeys(new Map([...own, ...this.imported]), await readServers([...servers, ...source]))
-      const atSource = compareKeys(this.imported, await readServers(source))
-      const inCluster = compareKeys(isPartial ? own : new Map([...own, ...this.imported]), await readServers(servers), this.imported)
+      if (way === undefined || (way === 'move' && replaces === false)) return compareKeys(new Map([...own, ...imported]), await readServers([...servers, ...source]))
+      const atSource = compareKeys(way === 'move' && !isPartial ? new Map() : imported, await readServers(source))
+      const inCluster = compareKeys(isPartial ? own : new Map([...own, ...imported]), await readServers(servers), way === 'copy' ? imported : undefined)
       return [...atSource, ...inCluster]
     } finally {
       for (const server of [...servers, ...source]) server.close()
@@ -152,7 +162,7 @@ class DataLab {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.writers.map((writer) => writer.stop()))
+    await Promise.all(this.allWriters.map((writer) => writer.stop()))
   }
 
   private serverAt(port: number): ServerData {
@@ -170,12 +180,14 @@ class DataLab {
     }
   }
 
-  /** Other names than those of the cluster: whose value counts where both have a key is a question of its own. */
+  /** Other names than those of the cluster, unless the import is to replace. */
   private async fillStandalone(others: readonly PeopleKey[]): Promise<void> {
     const taken = new Set(others.map(({ name }) => keyId(name)))
     const keys = [...this.drawKeys(5, this.draw.versions.from), ...this.ballast(this.draw.operation.target)].filter(({ name }) => !taken.has(keyId(name))).map((key) => ({ ...key, database: 0 }))
+    const shared = this.draw.operation.importManner?.replaces === true ? others.filter(({ database }, i) => database === 0 && i % SHARED_EVERY === 0) : []
+    const namesakes = shared.map((key): PeopleKey => ({ ...key, commands: [['SET', key.name, 'of the source']] }))
     const server = new ServerData(this.cluster.standalone!.port)
-    await server.write([...new Map(keys.map((key) => [keyId(key.name), key])).values()])
+    await server.write([...new Map([...keys, ...namesakes].map((key) => [keyId(key.name), key])).values()])
     this.imported = asExpected(await readServers([server]))
     server.close()
     if (this.draw.hasLibrary) await loadLibrary([this.cluster.standalone!], IMPORTED_LIBRARY)

@@ -23,7 +23,11 @@ export function resultLine(result: DrawnResult): string {
 export function drawLine(draw: Draw, runs?: readonly TribRun[]): string {
   const { seed, versions, operation, rollbackFrom, interruptions } = draw
   const struck = runs?.flatMap(({ interruption, wasStruck }) => (interruption !== undefined && wasStruck ? [interruption] : [])) ?? interruptions
-  return [`seed ${seed}: ${versionsName(versions)}`, ...settingWords(draw), operation.name, ...struck.map(interruptionText), ...(rollbackFrom === undefined ? [] : ['rollback'])].join(', ')
+  return [`seed ${seed}: ${versionsName(versions)}`, ...settingWords(draw), operationText(operation), ...struck.map(interruptionText), ...(rollbackFrom === undefined ? [] : ['rollback'])].join(', ')
+}
+
+function operationText({ name, importManner }: Draw['operation']): string {
+  return importManner === undefined ? name : `${name} (${importManner.way}${importManner.replaces ? ', replace' : ''})`
 }
 
 function settingWords({ replicas, memoryLimit, strays, hasLibrary }: Draw): string[] {

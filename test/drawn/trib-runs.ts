@@ -150,7 +150,7 @@ export class TribRuns {
   private next(isRolledBack: boolean): string[] {
     const operationId = this.unfinished()
     if (operationId === undefined) return this.draw.operation.argv(this.cluster.places)
-    return [isRolledBack ? 'rollback' : 'resume', operationId]
+    return isRolledBack ? ['rollback', operationId] : ['resume', operationId, ...(this.draw.operation.importManner?.way === 'live' ? ['--yes'] : [])]
   }
 
   /** What `trib resume` would list, without a process for each look. */

@@ -1,4 +1,4 @@
-import type { Cluster } from 'ioredis'
+import { type Cluster, Redis } from 'ioredis'
 import { Seeded } from '../fuzz/seeded.ts'
 import { clusterClient } from '../support/cluster-client.ts'
 import { keyId } from '../support/people-data/compare-keys.ts'
@@ -27,7 +27,7 @@ interface Written {
  */
 export class Writer {
   readonly complaints: string[] = []
-  private readonly client: Cluster
+  private readonly client: Cluster | Redis
   private readonly random: Seeded
   private readonly index: number
   private readonly slots: readonly number[]
@@ -36,8 +36,11 @@ export class Writer {
   private stopsAtMs = Infinity
   private turns = 0
 
-  constructor(ports: readonly number[], index: number, seed: number, slots: readonly number[]) {
-    this.client = clusterClient(ports.map((port) => ({ host: '127.0.0.1', port })), { redisOptions: { maxRetriesPerRequest: 3 }, slotsRefreshTimeout: 5000, clusterRetryStrategy: () => RETRY_MS })
+  /** @param ports of a cluster's nodes, or the one of a standalone server */
+  constructor(ports: readonly number[] | number, index: number, seed: number, slots: readonly number[]) {
+    this.client = typeof ports === 'number'
+      ? new Redis(ports, '127.0.0.1')
+      : clusterClient(ports.map((port) => ({ host: '127.0.0.1', port })), { redisOptions: { maxRetriesPerRequest: 3 }, slotsRefreshTimeout: 5000, clusterRetryStrategy: () => RETRY_MS })
     this.client.on('error', () => undefined) // A node that is away is tried again; what a command says counts.
     this.random = new Seeded(seed + index)
     this.index = index
@@ -123,12 +126,14 @@ export class Writer {
     return undefined
   }
 
-  /** Until it succeeds. Undefined when it never did, which is a complaint. */
+  /** Until it succeeds. Undefined when it never did, which is a complaint unless the server takes no more writes. */
   private async send(...[verb, ...words]: readonly (string | number)[]): Promise<unknown> {
     for (;;) {
       try {
         return await this.client.call(String(verb), ...words.map(String))
       } catch (error) {
+        // A live import has switched over. The command was not run.
+        if (this.client instanceof Redis && String(error).includes('NOREPLICAS')) return undefined
         if (Date.now() > this.stopsAtMs + PATIENCE_MS) {
           this.complaints.push(`writer ${this.index} could not do ${[verb, ...words].join(' ')}: ${String(error)}`)
           return undefined
