@@ -155,7 +155,7 @@ class ImportRun {
     // That the source hides its libraries was said when the import was planned.
     const libraries = await carryLibraries(await librariesToCarry(source, () => undefined), await presentPrimaries(context), { ...context, replace })
     const read = (): Promise<ComingKeys> => keysOfServer(source, context.signal, this.movedBefore)
-    await context.verification?.expectArrivals({ read, replace: replace && context.touched.length === 0, libraries, source })
+    await context.verification?.expectArrivals({ read, replaces: (key) => this.replaces(key) && !this.copiedBefore.has(key), libraries, source })
   }
 
   /** Reads what an earlier process has sent. Keys that have arrived must not be overwritten with the source's value again. */

@@ -21,7 +21,7 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     refuseOtherBackup(step, files)
     const wanted = await librariesToRestore(step.folder, files, () => undefined)
     const libraries = await carryLibraries(wanted, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder: overwritten?.folder })
-    await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replace: step.replace, libraries })
+    await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replaces: () => step.replace, libraries })
     meter.expect(0, step.keyCount)
     const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, overwritten })
     await restorer.restoreFiles(step.folder, files)

@@ -37,13 +37,14 @@ export class Arrivals {
   }
 
   /** Call it before the first key is sent. @throws TribRefusal, ConnectFailure */
-  static async begin({ read, replace, libraries, source }: Expectation, scope: VerifiedScope, context: ComparisonContext): Promise<Arrivals> {
+  static async begin({ read, replaces, libraries, source }: Expectation, scope: VerifiedScope, context: ComparisonContext): Promise<Arrivals> {
     const startedAtMs = Date.now()
     const reading = source && (await readActivity(source))
     const coming = await read()
     const holders = holdersAmong(await reachable(context.nodes, scope.nodeIds), context.nodes)
-    const there = replace ? [] : await findKeys(holders, coming.sample)
-    const sample = coming.sample.map((one, i) => ((there[i]?.type ?? 'none') === 'none' ? one : there[i]!))
+    const { replacing = [], yielding = [] } = Object.groupBy(coming.sample, ({ key }) => (replaces(key) ? 'replacing' : 'yielding'))
+    const there = await findKeys(holders, yielding)
+    const sample = [...replacing, ...yielding.map((one, i) => ((there[i]?.type ?? 'none') === 'none' ? one : there[i]!))]
     const counts = new Map([...sample.map(({ key }) => [keySlot(key), 0] as const), ...coming.lastingCounts])
     const { nodes } = await takeSnapshot(holders, { slots: [], sampleSize: 0 })
     const expected = { nodes: nodes.map((node) => ({ ...node, libraries })), counts: [...counts], sharedSlots: [], sample }

@@ -15,8 +15,8 @@ export interface ComingKeys {
 export interface Expectation {
   /** Reads the files or the source. */
   readonly read: () => Promise<ComingKeys>
-  /** Without it, keys that the cluster has stay as they are. */
-  readonly replace: boolean
+  /** Whether this key is overwritten if the cluster has it. */
+  readonly replaces: (key: Bytes) => boolean
   /** The names of the function libraries that every primary must have. */
   readonly libraries: readonly Bytes[]
   /** The server that they come from. Its clients may remove keys before their turn. */

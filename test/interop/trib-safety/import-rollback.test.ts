@@ -58,6 +58,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
     expect([await valuesAt(owner), await valuesAt(server)]).toEqual([['cluster'], ['source']])
   })
 
+  it('are not expected to stay when an import with --replace is resumed', async () => {
+    const { cluster, owner, from } = await withRivalKeys()
+    await fill(owner, NAMES, 'cluster', 'ex', 9000)
+    const running = new ImportProcess([...from, '--replace', '--yes'], cluster.journalFolder)
+    await running.says('Migrating')
+    await running.end('SIGINT')
+    expectSuccess(await cluster.trib('resume', running.operation!, '--yes'))
+    expect(await valuesAt(owner)).toEqual(['source'])
+  })
+
   it('are not taken for imported ones when a rollback is repeated', async () => {
     const { cluster, server, owner, from } = await withRivalKeys()
     const running = new ImportProcess([...from, '--replace', '--yes'], cluster.journalFolder)

@@ -119,7 +119,7 @@ export class LiveImport {
     const { source, copier, libraries, context: { verification, signal } } = this
     if (verification === undefined) return false
     const read = (): Promise<ComingKeys> => keysOfServer(source.node, signal)
-    await verification.expectArrivals({ read, replace: copier.taken.size === 0, libraries: libraries.copied, source: source.node })
+    await verification.expectArrivals({ read, replaces: () => copier.taken.size === 0, libraries: libraries.copied, source: source.node })
     // All that was just read must have been copied, also changes of which nobody tells.
     this.askedAtMs = -Infinity
     await this.catchUp()
