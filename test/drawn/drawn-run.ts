@@ -155,7 +155,8 @@ class DataLab {
       if (way === undefined || (way === 'move' && replaces === false)) return compareKeys(new Map([...own, ...imported]), await readServers([...servers, ...source]))
       const atSource = compareKeys(way === 'move' && !isPartial ? new Map() : imported, await readServers(source))
       const inCluster = compareKeys(isPartial ? own : new Map([...own, ...imported]), await readServers(servers), way === 'copy' ? imported : undefined)
-      return [...atSource, ...inCluster]
+      // A rollback leaves the copies of keys that the source has deleted or shortened since, as it can't tell that from a loss.
+      return [...atSource, ...inCluster.filter(({ text }) => !(isPartial && this.sourceWriter?.isNamedIn(text) === true))]
     } finally {
       for (const server of [...servers, ...source]) server.close()
     }

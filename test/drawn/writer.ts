@@ -64,6 +64,11 @@ export class Writer {
     return new Map([...this.written].map(([name, { type, value, expiresAtMs }]) => [keyId(Buffer.from(name)), keyState(type, type === 'string' ? Buffer.from(value) : hashReply(value), expiresAtMs)]))
   }
 
+  /** Whether a text begins with the quoted name of one of its keys. */
+  isNamedIn(text: string): boolean {
+    return text.startsWith(`"writer:${this.index}:`)
+  }
+
   private async run(): Promise<void> {
     while (Date.now() < this.stopsAtMs) {
       this.turns++

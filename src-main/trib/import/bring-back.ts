@@ -74,15 +74,17 @@ export class BringBack {
   }
 
   /** @returns how many keys were moved back */
-  private async bringBatch({ keys, isSettled }: MovedBatch): Promise<number> {
+  private async bringBatch({ keys, isSettled, isChecked }: MovedBatch): Promise<number> {
     let count = 0
     for (const [ownerId, own] of Map.groupBy(keys, (key) => this.owners.ownerOf(key))) {
       const owner = await this.context.nodes.get(ownerId)
       const here = await present(owner, own)
       if (here.length === 0) continue
       const busy = new Set(await present(this.source, here))
-      // If a batch was cut short, a key at both places was never moved: the cluster had its own.
-      if (isSettled) count += await this.settleBusy(owner, [...busy])
+      // Unless the batch was checked, a key of one that was cut short may be the cluster's own.
+      const dropped = new Set(isSettled || isChecked ? await dropEqualCopies({ holder: owner, owner: this.source, keys: [...busy], onEvent: this.context.onEvent }) : [])
+      count += dropped.size
+      if (isSettled) this.left.push(...[...busy].filter((key) => !dropped.has(key)).map(keyText))
       const free = here.filter((key) => !busy.has(key))
       while (free.length > 0) {
         const some = free.splice(0, this.room?.mostKeysAtOnce ?? free.length)
@@ -91,13 +93,6 @@ export class BringBack {
       }
     }
     return count
-  }
-
-  /** An interrupted rollback may have left a key at both ends. @returns how many such keys there were */
-  private async settleBusy(owner: TribNode, keys: readonly Bytes[]): Promise<number> {
-    const dropped = new Set(await dropEqualCopies({ holder: owner, owner: this.source, keys, onEvent: this.context.onEvent }))
-    this.left.push(...keys.filter((key) => !dropped.has(key)).map(keyText))
-    return dropped.size
   }
 
   private async send(owner: TribNode, ownerId: string, keys: readonly Bytes[]): Promise<number> {

@@ -8,6 +8,8 @@ export interface MovedBatch {
   readonly keys: readonly Bytes[]
   /** False if nobody knows what became of them, because the process or the connection to the target ended first. */
   readonly isSettled: boolean
+  /** Of a batch that is not settled: it has none of the cluster's own keys. Files of earlier releases don't tell. */
+  readonly isChecked?: true
 }
 
 /**
@@ -16,6 +18,8 @@ export interface MovedBatch {
  */
 export class MovedKeys {
   private readonly fd: number
+  /** Of the last batch. */
+  private ownKeys: readonly Bytes[] | undefined
 
   private constructor(fd: number) {
     this.fd = fd
@@ -37,8 +41,10 @@ export class MovedKeys {
     if (existsSync(path)) throw new TribRefusal('BAD_PLAN', ['[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume', `      If it is not listed there, it has ended: then delete ${path}`])
   }
 
-  sent(keys: readonly Bytes[]): void {
-    this.append(['sent', ...keys.map(base64)])
+  /** @param ownKeys those of them that the cluster has already, and that are not to be overwritten */
+  sent(keys: readonly Bytes[], ownKeys?: readonly Bytes[]): void {
+    this.ownKeys = ownKeys
+    this.appendSent(keys)
     fdatasyncSync(this.fd)
   }
 
@@ -46,11 +52,16 @@ export class MovedKeys {
   settled(keysThatStayed: readonly Bytes[], unheardOf: readonly Bytes[]): void {
     this.append(['stayed', ...keysThatStayed.map(base64), ...unheardOf.map(base64)])
     // A batch of their own, with no "stayed" line after it, marks them as not settled.
-    if (unheardOf.length > 0) this.append(['sent', ...unheardOf.map(base64)])
+    if (unheardOf.length > 0) this.appendSent(unheardOf)
   }
 
   close(): void {
     closeSync(this.fd)
+  }
+
+  private appendSent(keys: readonly Bytes[]): void {
+    if (this.ownKeys !== undefined) this.append(['own', ...this.ownKeys.map(base64)])
+    this.append(['sent', ...keys.map(base64)])
   }
 
   private append(line: readonly string[]): void {
@@ -66,19 +77,30 @@ export function removeMovedKeys(path: string): void {
 /** The batches of a file in order, without the keys that stayed. None if there is no file. */
 export async function* readMovedKeys(path: string): AsyncGenerator<MovedBatch> {
   if (!existsSync(path)) return
-  let sent: readonly Bytes[] | undefined
+  let sent: SentKeys | undefined
+  let ownKeys: ReadonlySet<Bytes> | undefined
   for await (const line of createInterface({ input: createReadStream(path, 'utf8') })) {
     const [word, ...keys] = wordsOf(line)
     if (word === 'stayed' && sent !== undefined) {
       const stayed = new Set(keys)
-      yield { keys: sent.filter((key) => !stayed.has(key)), isSettled: true }
+      yield { keys: sent.keys.filter((key) => !stayed.has(key)), isSettled: true }
       sent = undefined
     } else if (word === 'sent') {
-      if (sent !== undefined) yield { keys: sent, isSettled: false }
-      sent = keys
+      if (sent !== undefined) yield unsettled(sent)
+      sent = { keys, ownKeys }
     }
+    ownKeys = word === 'own' ? new Set(keys) : undefined
   }
-  if (sent !== undefined) yield { keys: sent, isSettled: false }
+  if (sent !== undefined) yield unsettled(sent)
+}
+
+interface SentKeys {
+  readonly keys: readonly Bytes[]
+  readonly ownKeys: ReadonlySet<Bytes> | undefined
+}
+
+function unsettled({ keys, ownKeys }: SentKeys): MovedBatch {
+  return ownKeys === undefined ? { keys, isSettled: false } : { keys: keys.filter((key) => !ownKeys.has(key)), isSettled: false, isChecked: true }
 }
 
 /**

@@ -22,13 +22,30 @@ async function readTexts(node: TribNode, keys: readonly Bytes[]): Promise<(Bytes
   // XINFO STREAM FULL exists since 6.0. Older servers get DUMP instead.
   const unread = keys.filter((_, i) => types[i] === 'stream' && isRefused(replies[i]!))
   const dumps = await ask(node, unread.map((key) => ['DUMP', key]))
+  const vectorSets = new Map<Bytes, RespValue | undefined>()
+  for (const key of keys.filter((_, i) => types[i] === 'vectorset')) vectorSets.set(key, await readVectorSet(node, key))
   return keys.map((key, i) => {
     const type = types[i]!
-    const reply = dumps[unread.indexOf(key)] ?? replies[i]!
+    const reply = vectorSets.get(key) ?? dumps[unread.indexOf(key)] ?? replies[i]!
     if (type === NO_TYPE || isElsewhere(reply)) return undefined
     if (reply.type === 'error') throw commandFailed(node, `the reading of a ${type}`, reply)
     return `${type} ${valueText(type, reply)}`
   })
+}
+
+/**
+ * Its elements with their vectors and attributes, because its DUMP changes with each RESTORE.
+ * @returns undefined if the server refuses one of these commands
+ */
+async function readVectorSet(node: TribNode, key: Bytes): Promise<RespValue | undefined> {
+  const [size] = await ask(node, [['VCARD', key]])
+  if (size?.type !== 'integer') return undefined
+  // One more, so that an element which was added meanwhile shows.
+  const [listed] = await ask(node, [['VRANDMEMBER', key, String(size.value + 1n)]])
+  const elements = replyItems(listed)?.map((element) => replyBytes(element) ?? '').sort()
+  if (elements === undefined) return undefined
+  const replies = await ask(node, elements.flatMap((element) => [['VEMB', key, element, 'RAW'], ['VGETATTR', key, element]]))
+  return replies.some(({ type }) => type === 'error') ? undefined : { type: 'bulk', bytes: JSON.stringify([elements, replies.map(plainText)]) }
 }
 
 /**

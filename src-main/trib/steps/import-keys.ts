@@ -134,9 +134,13 @@ class ImportRun {
   private async notCopied(keys: readonly Bytes[]): Promise<Bytes[]> {
     const copied = new Set(keys.filter((key) => this.copiedBefore.has(key)))
     if (this.context.verification?.isDisturbed !== true) return keys.filter((key) => !copied.has(key))
-    const present = await Promise.all([...Map.groupBy(copied, (key) => this.owners.ownerOf(key))].map(async ([ownerId, own]) => whatIsThere(await this.context.nodes.get(ownerId), own)))
-    const kept = new Set(present.flat())
+    const kept = new Set(await this.inCluster(copied))
     return keys.filter((key) => !kept.has(key))
+  }
+
+  private async inCluster(keys: Iterable<Bytes>): Promise<Bytes[]> {
+    const present = await Promise.all([...Map.groupBy(keys, (key) => this.owners.ownerOf(key))].map(async ([ownerId, own]) => whatIsThere(await this.context.nodes.get(ownerId), own)))
+    return present.flat()
   }
 
   /** DBSIZE alone would also count keys that have expired. */
@@ -195,7 +199,7 @@ class ImportRun {
 
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
   private async migrate(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<void> {
-    this.moved?.sent(keys)
+    this.moved?.sent(keys, await this.inCluster(keys.filter((key) => !this.replaces(key) && !this.unsure.has(key))))
     const replies = await this.send(keys, targets, timeoutMs)
     const stayed: Bytes[] = []
     const unheardOf: Bytes[] = []

@@ -53,6 +53,15 @@ for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
       expect(await send(false, async () => undefined)).toEqual([null, 'first'])
     })
 
+    it.runIf(kind === 'redis-8.8')('vector sets are equal if their elements, vectors and attributes are', async () => {
+      const keys = ['same', 'vector', 'attribute']
+      for (const key of keys) for (let i = 0; i < 30; i++) await from.call('vadd', key, 'values', 2, i + 1, 7, `element${i}`, 'setattr', `{"n":${i}}`)
+      await from.call('migrate', '127.0.0.1', to.port, '', 0, 5000, 'copy', 'keys', ...keys)
+      await from.call('vadd', 'vector', 'values', 2, -5, 3, 'element3')
+      await from.call('vsetattr', 'attribute', 'element3', '{"n":99}')
+      expect(await dropEqualCopies({ holder: sender, owner: receiver, keys, onEvent: () => undefined })).toEqual(['same'])
+    })
+
     it('the longer life of two equal keys counts', async () => {
       await Promise.all([from.call('expire', 'key', 9000), to.call('set', 'key', 'first', 'ex', 100)])
       expect(await dropEqualCopies({ holder: sender, owner: receiver, keys: ['key'], onEvent: () => undefined })).toEqual(['key'])

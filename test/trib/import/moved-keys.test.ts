@@ -38,6 +38,15 @@ describe('which keys an import has moved', () => {
     expect(await read()).toEqual([{ keys: ['a'], isSettled: false }, { keys: ['b'], isSettled: false }])
   })
 
+  it("is known without the cluster's own keys, also if nobody has heard what became of them", async () => {
+    write((moved) => {
+      moved.sent(['a', 'own', 'b'], ['own'])
+      moved.settled([], ['own', 'b'])
+      moved.sent(['c', 'other'], ['other'])
+    })
+    expect(await read()).toEqual([{ keys: ['a'], isSettled: true }, { keys: ['b'], isSettled: false, isChecked: true }, { keys: ['c'], isSettled: false, isChecked: true }])
+  })
+
   it('is nothing where there is no list, or only what stayed', async () => {
     expect(await read()).toEqual([])
     writeFileSync(path, '["stayed","YQ=="]\n')

@@ -167,7 +167,7 @@ describe('an import that is gone on with', () => {
     cluster.nodes[1]!.keysIn().set('a', 'another value')
     cluster.lone.next(/MIGRATE.* b$/, new Error('IOERR error or timeout reading to target instance'))
     await expect(performStep(stepOf(), cluster.context())).rejects.toMatchObject({ lines: [expect.stringContaining('2 of 3 keys'), expect.stringContaining('--replace overwrites them')] })
-    expect(await Array.fromAsync(readMovedKeys(path))).toEqual([{ keys: ['c'], isSettled: true }, { keys: ['b'], isSettled: false }])
+    expect(await Array.fromAsync(readMovedKeys(path))).toEqual([{ keys: ['c'], isSettled: true }, { keys: ['b'], isSettled: false, isChecked: true }])
   })
 
   it('is not begun anew in the place of one that has not ended', async () => {
