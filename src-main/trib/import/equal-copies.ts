@@ -1,7 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { dropCopies, dropUnlessChanged, type CopiesToDrop } from '../safe-deletion.ts'
-import { longerLivedKeys } from './later-expiries.ts'
+import { haveSameFieldExpiries, longerLivedKeys } from './later-expiries.ts'
 
 /**
  * For keys that an interrupted MIGRATE may have left at both ends, where clients can write to either. Deletes those at `holder` that have
@@ -21,6 +21,7 @@ export async function dropEqualCopies({ keys, ...ends }: CopiesToDrop): Promise<
 /** Whether both have the same value. Then the key lives no shorter at `owner` afterwards. @throws TribRefusal, ConnectFailure */
 export async function levelEqualCopy({ holder, owner }: Pick<CopiesToDrop, 'holder' | 'owner'>, key: Bytes): Promise<boolean> {
   const { same } = await compareBusyKeys(holder, owner, [key])
+  if (same.length === 0 || !(await haveSameFieldExpiries(holder, owner, key))) return false
   for (const { endsAtMs } of await longerLivedKeys(holder, owner, same)) await owner.run(endsAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, String(endsAtMs - Date.now())])
-  return same.length > 0
+  return true
 }

@@ -62,6 +62,14 @@ for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
       expect(await dropEqualCopies({ holder: sender, owner: receiver, keys, onEvent: () => undefined })).toEqual(['same'])
     })
 
+    it.runIf(kind !== 'redis-6.2')('hashes are equal only if their fields expire at the same times', async () => {
+      const keys = ['kept', 'renewed']
+      for (const key of keys) await from.call('hsetex', key, 'ex', 100, 'fields', 1, 'field', 'value')
+      await from.call('migrate', '127.0.0.1', to.port, '', 0, 5000, 'copy', 'keys', ...keys)
+      await from.call('hexpire', 'renewed', 9000, 'fields', 1, 'field')
+      expect(await dropEqualCopies({ holder: sender, owner: receiver, keys, onEvent: () => undefined })).toEqual(['kept'])
+    })
+
     it('the longer life of two equal keys counts', async () => {
       await Promise.all([from.call('expire', 'key', 9000), to.call('set', 'key', 'first', 'ex', 100)])
       expect(await dropEqualCopies({ holder: sender, owner: receiver, keys: ['key'], onEvent: () => undefined })).toEqual(['key'])
