@@ -38,23 +38,34 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
  * @returns how many of the saved keys have yet another value in the cluster
  */
 async function clearWay(folders: readonly string[], source: TribNode, owners: KeyOwners, { onEvent, signal }: OperationContext): Promise<number> {
-  const seen = new Set<Bytes>()
   let otherCount = 0
-  for (const folder of folders) {
-    for (const file of keyFilesIn(folder)) {
-      for await (const { keys } of batchesOf(folder, file)) {
-        refuseStopped(signal)
-        for (const [owner, own] of owners.group(keys.filter(({ key }) => !seen.has(key) && seen.add(key)))) {
-          const former = new Map(own.map(({ key, dump }) => [key, dump]))
-          const { stored } = await readKeys(owner, await whatIsThere(owner, [...former.keys()]), new Set())
-          const changed = stored.filter(({ key, dump }) => dump !== former.get(key)).map(({ key }) => key)
-          const dropped = await dropEqualCopies({ holder: owner, owner: source, keys: changed, onEvent })
-          otherCount += changed.length - dropped.length
-        }
+  for await (const { owner, changed } of compareWithSaved(folders, owners, () => true)) {
+    refuseStopped(signal)
+    otherCount += changed.length - (await dropEqualCopies({ holder: owner, owner: source, keys: changed, onEvent })).length
+  }
+  return otherCount
+}
+
+/** Those of these keys that the import has saved, and not overwritten yet. @throws TribRefusal, ConnectFailure */
+export async function notOverwritten(keys: ReadonlySet<Bytes>, context: OperationContext): Promise<Bytes[]> {
+  const folders = overwrittenByImport(context)?.folders ?? []
+  if (keys.size === 0 || folders.length === 0) return []
+  return (await Array.fromAsync(compareWithSaved(folders, await KeyOwners.of(context), (key) => keys.has(key)))).flatMap(({ unchanged }) => unchanged)
+}
+
+/** Compares what the cluster has of the saved keys with the value that was saved first. */
+async function* compareWithSaved(folders: readonly string[], owners: KeyOwners, isWanted: (key: Bytes) => boolean): AsyncGenerator<{ owner: TribNode; changed: Bytes[]; unchanged: Bytes[] }> {
+  const seen = new Set<Bytes>()
+  for (const [folder, file] of folders.flatMap((one) => keyFilesIn(one).map((its) => [one, its] as const))) {
+    for await (const { keys } of batchesOf(folder, file)) {
+      for (const [owner, own] of owners.group(keys.filter(({ key }) => isWanted(key) && !seen.has(key) && seen.add(key)))) {
+        const former = new Map(own.map(({ key, dump }) => [key, dump]))
+        const { stored } = await readKeys(owner, await whatIsThere(owner, [...former.keys()]), new Set())
+        const { changed = [], unchanged = [] } = Object.groupBy(stored, ({ key, dump }) => (dump === former.get(key) ? 'unchanged' : 'changed'))
+        yield { owner, changed: changed.map(({ key }) => key), unchanged: unchanged.map(({ key }) => key) }
       }
     }
   }
-  return otherCount
 }
 
 /**

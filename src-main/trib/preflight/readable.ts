@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
-import { OBJECT_TYPE } from '../../engine/replication/rdb/object-type.ts'
-import { FOOTER_BYTES, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
+import { FOOTER_BYTES, isModulePayload, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
@@ -132,7 +131,7 @@ export async function loadsAtReplica(replica: TribNode, payloads: readonly Paylo
 }
 
 export function isOfModule({ dump }: Payload): boolean {
-  return dump.charCodeAt(0) === OBJECT_TYPE.module2
+  return isModulePayload(dump)
 }
 
 /** Whether a replica can load all that its primary can. @throws ConnectFailure */

@@ -12,7 +12,7 @@ import { dropEqualCopies, levelEqualCopy } from '../import/equal-copies.ts'
 import { isBusy, sendFirstKey } from '../import/first-key.ts'
 import { connectSource } from '../import/import-source.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
-import { restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
+import { notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
@@ -166,6 +166,7 @@ class ImportRun {
   private async recall(): Promise<void> {
     if (this.step.movedKeysPath === undefined) return
     for await (const { keys, isSettled } of readMovedKeys(this.step.movedKeysPath)) for (const key of keys) this.recallKey(key, isSettled)
+    for (const key of await notOverwritten(this.unsure, this.context)) this.unsure.delete(key)
   }
 
   private recallKey(key: Bytes, isSettled: boolean): void {

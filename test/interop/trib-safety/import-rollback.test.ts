@@ -24,6 +24,14 @@ async function valuesAt(node: TestNode): Promise<unknown[]> {
   return [...new Set((await node.call('mget', ...NAMES)) as unknown[])]
 }
 
+/** As a timeout leaves them: sent, with no word of their fate. */
+function markUnheardOf(cluster: TribCluster, keys: readonly string[]): void {
+  const folder = join(cluster.journalFolder, 'slotscope', 'trib')
+  const moved = MovedKeys.open(join(folder, readdirSync(folder).find((name) => name.endsWith('.keys'))!))
+  moved.sent(keys)
+  moved.close()
+}
+
 async function unfinished(cluster: TribCluster): Promise<string> {
   return /^import-\S+/m.exec((await cluster.trib('resume')).stdout)![0]
 }
@@ -36,11 +44,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'a resumed import'))('a key that arri
     await owner.call('acl', 'setuser', 'default', '-restore')
     const { stderr } = await cluster.trib(...from)
     await owner.call('acl', 'setuser', 'default', '+restore')
-    // As a timeout leaves it: sent, with no word of its fate, and at both ends.
-    const folder = join(cluster.journalFolder, 'slotscope', 'trib')
-    const moved = MovedKeys.open(join(folder, readdirSync(folder).find((name) => name.endsWith('.keys'))!))
-    moved.sent(['b'])
-    moved.close()
+    markUnheardOf(cluster, ['b'])
     await owner.call('set', 'b', 'value', 'ex', 600)
     await server.call('expire', 'b', 86_400)
     expectSuccess(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!))
@@ -65,6 +69,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
     await running.says('Migrating')
     await running.end('SIGINT')
     expectSuccess(await cluster.trib('resume', running.operation!, '--yes'))
+    expect(await valuesAt(owner)).toEqual(['source'])
+  })
+
+  it('are overwritten by a resume if their MIGRATE had failed without an answer', async () => {
+    const { cluster, owner, from } = await withRivalKeys()
+    await owner.call('acl', 'setuser', 'default', '-restore-asking', '-restore')
+    const operation = /trib resume (\S+)/.exec((await cluster.trib(...from, '--replace', '--yes')).stderr)![1]!
+    await owner.call('acl', 'setuser', 'default', '+@all')
+    markUnheardOf(cluster, NAMES.slice(0, 3))
+    expectSuccess(await cluster.trib('resume', operation))
     expect(await valuesAt(owner)).toEqual(['source'])
   })
 

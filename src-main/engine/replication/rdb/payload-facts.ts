@@ -59,7 +59,7 @@ export function hasOnlyExpiredFields(dump: Bytes, nowMs: number): boolean {
 
 /** A server that loads one payload of a format loads them all. */
 export function formatOf(dump: Bytes): string {
-  return `${versionOf(dump)} ${dump.slice(0, dump.charCodeAt(0) === TYPE.module2 ? MODULE_HEAD_BYTES : 1)}`
+  return `${versionOf(dump)} ${dump.slice(0, isModulePayload(dump) ? MODULE_HEAD_BYTES : 1)}`
 }
 
 /** About the least memory that the value takes. Payloads are compressed, so their own size may be far less. */
@@ -72,4 +72,8 @@ export function leastMemoryBytes(dump: Bytes): number {
     if (error instanceof RdbFormatError) return dump.length
     throw error
   }
+}
+
+export function isModulePayload(dump: Bytes): boolean {
+  return dump.charCodeAt(0) === TYPE.module2
 }
