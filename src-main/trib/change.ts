@@ -19,6 +19,7 @@ import type { Preflight } from './preflight/moves.ts'
 import { preflightNewReplicas } from './preflight/new-replicas.ts'
 import { refuseForgettingKeys } from './preflight/open-slots.ts'
 import { preflightPlanned } from './preflight/operation.ts'
+import { refuseEndangeredCopies } from './preflight/replica-copies.ts'
 import { fullNodeWarning } from './preflight/room.ts'
 import { preflightUsers } from './preflight/users.ts'
 import { announceEstimates } from './preview.ts'
@@ -187,6 +188,7 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
 }
 
 async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {
+  await refuseEndangeredCopies(plan, view.loaded, true)
   for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]) request.onEvent({ kind: 'warning', text })
 }
 

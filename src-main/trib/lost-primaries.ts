@@ -23,6 +23,13 @@ export function missingPrimaries(view: Nodes): MissingNode[] {
   return view.missing.filter(({ line }) => line.role === 'primary' && (line.slotRanges.length > 0 || targetIds.has(line.nodeId)))
 }
 
+/** Primaries with slots that the seed has forgotten. A replica cannot forget its own. */
+export function forgottenPrimaries({ loaded, missing }: Nodes): MissingNode[] {
+  const knownIds = new Set([...loaded.map(({ myself }) => myself.nodeId), ...missing.map(({ line }) => line.nodeId)])
+  const forgotten = loaded.flatMap(({ myself, lines }) => lines.filter(({ nodeId, slotRanges }) => nodeId === myself.primaryId && !knownIds.has(nodeId) && slotRanges.length > 0))
+  return [...new Map(forgotten.map((line) => [line.nodeId, { line, failure: undefined }])).values()]
+}
+
 /** Whether a node that we can't ask is still there for the cluster and its clients. */
 async function isStillServing(view: Nodes, { line: { nodeId }, failure }: MissingNode): Promise<boolean> {
   if (failure !== undefined && ANSWERS.includes(failure.reason)) return true

@@ -60,7 +60,7 @@ function down(replica: TribNode, primary: TribNode): ReplicaLink {
 }
 
 /** A replica that has changed its primary keeps the old one's keys until it has synced, so its total says nothing. */
-async function shardKeyCount(replica: TribNode): Promise<number> {
+export async function shardKeyCount(replica: TribNode): Promise<number> {
   const { myself, lines } = await replica.view()
   const slots = slotsOf(lines.find(({ nodeId }) => nodeId === myself.primaryId)?.slotRanges ?? [])
   return (await countKeys(replica, slots)).reduce((sum, count) => sum + count, 0)

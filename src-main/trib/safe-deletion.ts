@@ -3,17 +3,19 @@ import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
+import type { LoadedNode } from './cluster-view.ts'
 import { keyCountOf } from './databases.ts'
 import type { TribListener } from './event.ts'
 import { STREAM_WITHOUT_PRODUCER_IDS } from './import/live/stream-seal.ts'
+import { refuseLastCopies } from './last-copies.ts'
 import { countKeys } from './mover/slot-commands.ts'
 import { waitForTrim, type Waiting } from './node-keys.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import { TribRefusal } from './refusal.ts'
-import { readReplicaLink } from './replica-link.ts'
 import { serverFacts } from './server-facts.ts'
 import type { TribNode } from './trib-node.ts'
+import { reachable } from './verify/holders.ts'
 
 /*
  * The rule by which trib deletes keys, and the only place that sends DEL as a command: a key is deleted at one node only if another has
@@ -316,8 +318,6 @@ const EXPIRING_MS = 1500
  */
 const GOSSIP_MS = 10_000
 const POLL_MS = 100
-/** Clients may have deleted this share of a shard's keys since a replica lost its link. */
-const STALE_SHARE = 0.5
 
 /**
  * Refuses if a node that is about to be removed, reset or shut down has keys that nobody else has. It must have none, or be the replica of
@@ -334,24 +334,15 @@ export async function refuseLosingNode(node: TribNode, context: Pick<OperationCo
     const elapsedMs = performance.now() - startedAt
     if (myself.primaryId !== undefined) {
       const role = await context.nodes.get(myself.primaryId).then(async (primary) => (await primary.view()).myself.role, () => undefined)
-      if (role === 'primary') return refuseLastCopies(node, await context.nodes.get(myself.primaryId))
+      if (role === 'primary') return refuseLastCopies({ node, myself }, { keepers: await primariesOf(context) })
       if (role === undefined || elapsedMs > GOSSIP_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s), and its master does not answer: they may be the only copies.`])
     } else if (elapsedMs > EXPIRING_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s) that would be lost.`, '      slotscope trib fix brings them to the nodes that serve their slots.'])
     await delay(POLL_MS)
   }
 }
 
-/** A primary may have restarted empty while its replica could not follow. One that only lags has about as many keys as its primary. */
-async function refuseLastCopies(replica: TribNode, primary: TribNode): Promise<void> {
-  if ((await readReplicaLink(replica, primary)).state === 'synced') return
-  const slots = slotsOf((await primary.view()).myself.slotRanges)
-  const [own, theirs] = await Promise.all([countKeys(replica, slots), countKeys(primary, slots)])
-  const [ownCount, surplus] = [own, own.map((count, i) => Math.max(0, count - theirs[i]!))].map((counts) => counts.reduce((sum, count) => sum + count, 0)) as [number, number]
-  if (surplus <= ownCount * STALE_SHARE) return
-  throw new TribRefusal('NOT_EMPTY', [
-    `[ERR] Replica ${replica.name} has no link to its master ${primary.name}, and has ${surplus} key(s) more than that in the same slots: they may be the only copies.`,
-    `      To keep them: slotscope trib failover ${replica.name} --takeover. To give them up, let it sync with its master, or restart it without its data.`,
-  ])
+async function primariesOf({ nodes }: Pick<OperationContext, 'nodes'>): Promise<LoadedNode[]> {
+  return (await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))).filter(({ myself }) => myself.role !== 'replica')
 }
 
 /**

@@ -91,9 +91,13 @@ export class BackupFolder {
    */
   keepLargerBackup(): string | undefined {
     const sizeOf = (name: string): number => statSync(join(this.path, name), { throwIfNoEntry: false })?.size ?? 0
-    if (!this.names.some((name) => sizeOf(name) > 2 * sizeOf(name + UNFINISHED))) return undefined
-    const folder = this.freePath('earlier')
     const keyFiles = keyFilesIn(this.path).flatMap(({ name, isFinished }) => (isFinished ? [name] : []))
+    const totalOf = (names: readonly string[]): number => names.reduce((sum, name) => sum + sizeOf(name), 0)
+    // After a failover, a shard's file has another name.
+    const [gone, added] = [keyFiles.filter((name) => !this.names.includes(name)), this.names.filter((name) => KEY_FILE.test(name) && !keyFiles.includes(name))]
+    const hasShrunk = added.length > 0 && totalOf(gone) > 2 * totalOf(added.map((name) => name + UNFINISHED))
+    if (!hasShrunk && !this.names.some((name) => sizeOf(name) > 2 * sizeOf(name + UNFINISHED))) return undefined
+    const folder = this.freePath('earlier')
     mkdirSync(folder, { mode: 0o700 })
     for (const name of [LAYOUT_FILE, KEY_COUNTS, DATABASES_GUARD, LIBRARY_FILE, ...keyFiles]) if (existsSync(join(this.path, name))) renameSync(join(this.path, name), join(folder, name))
     return folder

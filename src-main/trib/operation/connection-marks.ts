@@ -3,26 +3,28 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const PREFIX = 'slotscope-trib:'
+const UNLOCKED_WARNING = 'This user may not run CLIENT LIST and CLIENT SETNAME, so trib cannot see operations on other machines. Two that move the same slots can lose keys.'
 
 /**
  * Names our connections after the operation, and looks for those of other operations. So an operation that runs on another machine is
  * noticed, and a crashed one leaves no mark behind. The first to mark its connections goes on; if two do so at once, both may be refused. A
  * server that doesn't let us look (ACL) is skipped: the lock files still keep out others on this machine.
+ * @returns a warning if none does
  * @throws TribRefusal LOCKED
  */
-export async function markConnections(nodes: readonly TribNode[], operationId: string): Promise<void> {
-  await Promise.all(nodes.map((node) => markConnection(node, operationId)))
+export async function markConnections(nodes: readonly TribNode[], operationId: string): Promise<string | undefined> {
+  const areMarked = await Promise.all(nodes.map((node) => markConnection(node, operationId)))
   const lists = await Promise.all(nodes.map((node) => node.send(['CLIENT', 'LIST'])))
   const others = lists.flatMap((list, i) => namesIn(replyBytes(list) ?? '').map((other) => ({ other, node: nodes[i]! })))
   const found = others.find(({ other }) => other !== operationId)
-  if (found === undefined) return
+  if (found === undefined) return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i]) ? undefined : UNLOCKED_WARNING
   await Promise.all(nodes.map((node) => node.send(['CLIENT', 'SETNAME', ''])))
   throw new TribRefusal('LOCKED', [`[ERR] Operation ${found.other} is changing this cluster: it has a connection at node ${found.node.name}. Wait for it to end, or stop it first.`])
 }
 
-/** Names a connection after the operation. A server that refuses this (ACL) stays unmarked. */
-export async function markConnection(node: TribNode, operationId: string): Promise<void> {
-  await node.send(['CLIENT', 'SETNAME', PREFIX + operationId])
+/** Names a connection after the operation. @returns false if the server refuses that (ACL) */
+export async function markConnection(node: TribNode, operationId: string): Promise<boolean> {
+  return (await node.send(['CLIENT', 'SETNAME', PREFIX + operationId])).type !== 'error'
 }
 
 function namesIn(list: string): string[] {

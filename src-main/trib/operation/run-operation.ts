@@ -223,7 +223,8 @@ async function withCluster(plan: OperationPlan, operationId: string, settings: M
   const unlock = lockNodes(request.journalFolder, plan.nodes.map(({ nodeId }) => nodeId), operationId, request.formerJournalFolder)
   try {
     const primaries = await Promise.allSettled(nodes.primaryIds.map((nodeId) => nodes.get(nodeId)))
-    await markConnections(primaries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])), operationId)
+    const unlocked = await markConnections(primaries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])), operationId)
+    if (unlocked !== undefined && plan.steps.some((step) => step.do === 'move-slots')) onEvent({ kind: 'warning', text: unlocked })
     nodes.setMark(operationId)
     const hear = (event: TribEvent): void => {
       arriving.note(event)

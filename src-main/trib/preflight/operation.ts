@@ -14,6 +14,7 @@ import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
 import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
 import { refuseOpenSlots } from './open-slots.ts'
+import { mayEndangerCopies, refuseEndangeredCopies } from './replica-copies.ts'
 
 const TURN_MS = 600_000
 const POLL_MS = 100
@@ -26,10 +27,12 @@ type RunAccess = TribAccess & Pick<OperationContext, 'onEvent'> & { readonly sig
  * @throws TribRefusal, ConnectFailure
  */
 export async function preflightOperation(plan: OperationPlan, direction: 'forward' | 'back', context: OperationContext, past?: JournalState): Promise<Preflight> {
+  const left = { kind: plan.kind, steps: plan.steps.filter((_, index) => !isBehind(index, direction, past)) }
+  const members = mayEndangerCopies(left) ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
+  await refuseEndangeredCopies(left, members, past === undefined)
   // A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round.
   if (plan.kind === 'fix') return { keyByKey: new Map(plan.steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : [])).map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [] }
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
-  const members = plan.steps.some((step) => step.do === 'move-slots') ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
   const moves: ComingMove[] = []
   const begun = new Set<TribNode>()
   for (const [index, step] of plan.steps.entries()) {

@@ -9,6 +9,7 @@ import { keySizes } from '../mover/big-keys.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { readableBytes } from '../read-portions.ts'
+import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { tagOf } from '../slot-tag.ts'
@@ -136,7 +137,10 @@ export function isOfModule({ dump }: Payload): boolean {
 
 /** Whether a replica can load all that its primary can. @throws ConnectFailure */
 export async function isLikeItsPrimary(replica: TribNode, primary: TribNode): Promise<boolean> {
-  return (await areAlike(replica, primary)) && ((await modulesLacking(primary, replica)) ?? []).length === 0
+  if (!(await areAlike(replica, primary))) return false
+  // With it, Valkey tries to load payloads of versions that it doesn't know.
+  const [own, theirs] = await Promise.all([replica, primary].map((node) => settingOf(node, 'rdb-version-check')))
+  return own === theirs && ((await modulesLacking(primary, replica)) ?? []).length === 0
 }
 
 /** @throws TribRefusal TARGET_REFUSES, ConnectFailure */

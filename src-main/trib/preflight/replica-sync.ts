@@ -7,7 +7,7 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
-import { LINK_ADVICE, readReplicaLink, replicaHolding } from '../replica-link.ts'
+import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
 
@@ -28,7 +28,7 @@ interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
  * Refuses unless a replica holds its primary's data, and waits for a sync that is under way. Servers only compare offsets before a
  * failover, and both are 0 at a primary that never had a replica. It would then copy from the empty node.
  *
- * A forced failover is meant for a broken link, so it is refused only if it would replace all of a primary's keys with none.
+ * A forced failover is meant for a broken link, so it is refused only if it would cost a primary that answers most of its keys.
  * @param primary undefined if it does not answer
  * @throws TribRefusal NOT_SYNCED, UNREACHABLE, JOIN_TIMEOUT, CANCELLED; ConnectFailure
  */
@@ -90,6 +90,8 @@ async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undef
   if (holding !== 'keys' && keyCount > 0) {
     throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`, `      ${LINK_ADVICE}`])
   }
+  const heldCount = keyCount > 0 ? await shardKeyCount(replica) : 0
+  if (heldCount < keyCount / 2) throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has only ${heldCount} of the ${keyCount} key(s) of its master, which would lose the others. Let it sync first.`, `      ${LINK_ADVICE}`])
   if (link === undefined && holding === 'never-synced') onEvent({ kind: 'warning', text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.` })
   else if (link !== undefined || (await hadLostLink(replica))) onEvent({ kind: 'warning', text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.` })
 }

@@ -169,8 +169,11 @@ export const reset: StepSpec<ResetStep> = {
 /** A node answers SHUTDOWN by closing the connection. If it is gone already, there is nothing to do. */
 export const shutdown: StepSpec<ShutdownStep> = {
   async perform({ nodeId }, context) {
-    const node = await context.nodes.get(nodeId).catch(() => undefined)
-    if (node === undefined) return
+    const node = await context.nodes.get(nodeId).catch((failure: unknown) => {
+      // One that refuses our login, or hangs, is still running.
+      if (!(failure instanceof TribRefusal) || failure.code !== 'UNREACHABLE') throw failure
+    })
+    if (node === undefined) return context.onEvent({ kind: 'warning', text: `${context.nodes.nameOf(nodeId)} cannot be reached, so it was not told to shut down.` })
     await refuseLosingNode(node, context)
     await saveOnlyLibraries(node, () => context.nodes.othersThan(node), context)
     const reply = await node.send(['SHUTDOWN', 'NOSAVE']).catch(() => undefined)

@@ -7,8 +7,9 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { RestartStep } from '../plan/step.ts'
 import { changedUsers, loginOf, usersOf, type Users } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
+import { refuseLosingNode } from '../safe-deletion.ts'
 import { keyText } from '../transcript/key-text.ts'
-import type { TribNode } from '../trib-node.ts'
+import { asRefusal, type TribNode } from '../trib-node.ts'
 
 const POLL_MS = 100
 /** For a node that was restarted to load its data and copy what it missed. */
@@ -32,11 +33,30 @@ export const restart: StepSpec<RestartStep> = {
 
 async function askForRestart(step: RestartStep, node: TribNode, context: StepContext): Promise<void> {
   const { nodes, onEvent, signal, restartNode } = context
-  if ((await node.view()).myself.slotRanges.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`])
+  await refuseNeededNode(node, context)
   await refuseDroppingStrays(node, context)
   if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure))) return
   onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
-  await waitFor({ signal, onEvent: () => undefined }, async () => ((await hasRestarted(step, context)) ? undefined : `${node.name} has not been restarted yet.`), Infinity, POLL_MS)
+  await waitFor({ signal, onEvent: () => undefined }, async () => {
+    const objection = await refuseNeededNode(node, context).catch(objectionIn)
+    if (await hasRestarted(step, context)) return undefined
+    if (objection !== undefined) throw new TribRefusal(objection.code, [`[ERR] Do not restart ${node.name} now.`, ...objection.lines])
+    return `${node.name} has not been restarted yet.`
+  }, Infinity, POLL_MS)
+}
+
+/** It may come back empty. */
+async function refuseNeededNode(node: TribNode, context: StepContext): Promise<void> {
+  const { myself } = await node.view()
+  if (myself.slotRanges.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`])
+  if (myself.role === 'replica') await refuseLosingNode(node, context)
+}
+
+/** A node that is going down may fail in any other way. */
+function objectionIn(failure: unknown): TribRefusal | undefined {
+  const refusal = asRefusal(failure)
+  if (!(refusal instanceof TribRefusal)) throw failure
+  return refusal.code === 'BAD_ARGUMENT' || refusal.code === 'NOT_EMPTY' ? refusal : undefined
 }
 
 /** At their start, Valkey and Redis since 8.4 delete the keys of slots that others serve. A replica gets its keys from its primary again. */

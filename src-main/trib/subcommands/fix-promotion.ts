@@ -6,7 +6,7 @@ import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
 import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
 import { loadCluster } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
-import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
+import { forgottenPrimaries, missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
 import { TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
 import { replicaHolding } from '../replica-link.ts'
@@ -52,7 +52,7 @@ interface Successor extends LoadedNode {
 
 /** A primary that was getting its first slot has keys, too. No election replaces it, so it counts only if the user says that it is gone. */
 function orphansOf(view: ClusterView, { withUnreachable }: PromotionRequest): Orphan[] {
-  return missingPrimaries(view).flatMap((missing) => {
+  return [...missingPrimaries(view), ...forgottenPrimaries(view)].flatMap((missing) => {
     const { line } = missing
     if (line.slotRanges.length === 0 && withUnreachable !== true) return []
     const replicas = view.loaded.filter(({ myself }) => myself.primaryId === line.nodeId)
@@ -66,11 +66,14 @@ function orphansOf(view: ClusterView, { withUnreachable }: PromotionRequest): Or
  */
 async function bestSuccessor(view: ClusterView, dead: ClusterNodeLine, replicas: readonly LoadedNode[], { withUnreachable }: PromotionRequest): Promise<Successor> {
   const rated = await Promise.all(replicas.map(async (replica) => {
-    const offset = replicationFactsIn(await infoOf(replica.node, 'replication'))?.offset ?? 0
-    return { ...replica, offset, hasNeverSynced: (await replicaHolding(replica.node)) === 'never-synced' }
+    const { offset = 0, historyId } = replicationFactsIn(await infoOf(replica.node, 'replication')) ?? {}
+    const hasNeverSynced = (await replicaHolding(replica.node)) === 'never-synced'
+    return { ...replica, offset, historyId, hasNeverSynced, missedS: hasNeverSynced ? 0 : await missedSeconds(replica.node, dead.nodeId, view.loaded.map(({ node }) => node)) }
   }))
-  const best = rated.sort((a, b) => Number(a.hasNeverSynced) - Number(b.hasNeverSynced) || b.offset - a.offset)[0]!
-  const missedS = best.hasNeverSynced ? 0 : await missedSeconds(best.node, dead.nodeId, view.loaded.map(({ node }) => node))
+  // Offsets begin again when a primary restarts, so they only compare within one replication history.
+  const latest = rated.sort((a, b) => Number(a.hasNeverSynced) - Number(b.hasNeverSynced) || Math.sign(a.missedS - b.missedS) || b.offset - a.offset)[0]!
+  const best = rated.filter(({ historyId }) => historyId === latest.historyId).reduce((one, other) => (other.offset > one.offset && !other.hasNeverSynced ? other : one))
+  const missedS = Math.min(best.missedS, latest.missedS)
   if ((!best.hasNeverSynced && missedS === 0) || withUnreachable === true) return { ...best, isStale: missedS > 0 }
   if (missedS > 0) {
     throw new TribRefusal('NOT_REPAIRED', [
@@ -111,7 +114,9 @@ function refuseMinority(view: ClusterView): void {
 
 async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced, isStale }: Successor, request: ChangeRequest): Promise<number> {
   const { voters, lost } = primariesIn(view)
-  const mode = voters > lost && dead.slotRanges.length > 0 ? 'force' : 'takeover'
+  // A node that has forgotten the primary does not vote for its replica.
+  const isKnown = view.loaded.every(({ lines }) => lines.some(({ nodeId }) => nodeId === dead.nodeId))
+  const mode = voters > lost && dead.slotRanges.length > 0 && isKnown ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
   const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
   const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : voters <= lost ? TAKEOVER_RISK : RISK

@@ -116,7 +116,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
   })
 
-  it('keeps a replica that has the only copies, and its advice saves them', async () => {
+  it('keeps a replica that has the only copies, which may take over', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4', 1)
     const replica = cluster.nodes[3]!
     await writeMixed(source, namesIn(2000, 300))
@@ -127,7 +127,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     const { code, stderr } = await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!)
     expect([code, stderr, await sizesOf(replica)]).toEqual([1, expect.stringContaining('may be the only copies'), [300]])
     expectSuccess(await cluster.trib('rollback', operationIn(stderr)))
-    expectSuccess(await cluster.trib(.../slotscope trib (failover \S+ --takeover)/.exec(stderr)![1]!.split(' '), '--yes'))
+    expectSuccess(await cluster.trib('failover', cluster.address(3), '--takeover', '--yes'))
     expect([await sizesOf(replica), await slotsAt(replica)]).toEqual([[300], '0-5460'])
   })
 

@@ -100,8 +100,8 @@ describe('an operation', () => {
     expect(clientsOf(cluster.node('a'))).toEqual(['slotscope-trib:fix-1', 'my-slotscope-trib:1', 'slotscope-trib:fix-1'])
   })
 
-  it('goes on where it may not look at the connections of others', async () => {
+  it('goes on with a warning where it may not look at the connections of others', async () => {
     cluster.node('a').replies['CLIENT LIST'] = new Error("NOPERM User u has no permissions to run the 'client|list' command")
-    await expect(markConnections([await pool.get(A)], 'fix-1')).resolves.toBeUndefined()
+    await expect(markConnections([await pool.get(A)], 'fix-1')).resolves.toContain('cannot see operations on other machines')
   })
 })

@@ -1,0 +1,70 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { SLOT_COUNT } from '../engine/key-slot.ts'
+import type { LoadedNode } from './cluster-view.ts'
+import { keyCountOf } from './databases.ts'
+import { infoOf } from './import/live/info-of.ts'
+import { countKeys } from './mover/slot-commands.ts'
+import { TribRefusal } from './refusal.ts'
+import { readReplicaLink } from './replica-link.ts'
+import { counted } from './transcript/counted.ts'
+import type { TribNode } from './trib-node.ts'
+
+/*
+ * A primary may restart empty, or with older data, while its replica can't follow. That replica has the only copies then. It drops them when
+ * it is reset or restarted, or gets another primary, which servers give it by themselves after a failover or its primary's last slot.
+ */
+
+/** Clients may have deleted this share of a shard's keys since a replica lost its link. */
+const STALE_SHARE = 0.5
+/** A replica tries to connect once a second. */
+const RECONNECT_MS = 1500
+const ALL_SLOTS = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
+
+type Member = Pick<LoadedNode, 'node' | 'myself'>
+
+export interface LastCopiesQuestion {
+  /** The nodes whose keys are safe: primaries, and replicas that are about to take over. */
+  readonly keepers: readonly Member[]
+  /** All, if absent. */
+  readonly slots?: readonly number[] | undefined
+  /** No replica has just changed its primary. So one with another replication history has data that its primary has lost. */
+  readonly isSettled?: boolean
+}
+
+/** @throws TribRefusal NOT_EMPTY if the replica may have keys that nobody else has; ConnectFailure */
+export async function refuseLastCopies(replica: Member, question: LastCopiesQuestion): Promise<void> {
+  if ((await countLastCopies(replica, question)) === 0) return
+  await delay(RECONNECT_MS)
+  const count = await countLastCopies(replica, question)
+  if (count === 0) return
+  throw new TribRefusal('NOT_EMPTY', [
+    `[ERR] Replica ${replica.node.name} is not in sync with a master, and has ${counted(count, 'key')} more than the masters in the same slots: they may be the only copies.`,
+    '      To keep them, send it SAVE, copy its RDB file into an empty folder, and run: slotscope trib restore HOST:PORT FOLDER',
+    '      Afterwards, or to give them up, let it sync with its master, or restart it without its data.',
+  ])
+}
+
+/** 0 if the replica only lags. */
+async function countLastCopies({ node, myself }: Member, { keepers, slots = ALL_SLOTS, isSettled }: LastCopiesQuestion): Promise<number> {
+  const primary = keepers.find((keeper) => keeper.myself.nodeId === myself.primaryId)?.node
+  const link = primary && (await readReplicaLink(node, primary))
+  if (link?.state === 'synced' || (await keyCountOf(node)) === 0) return 0
+  const counts = await countKeys(node, slots)
+  const held = slots.filter((_, i) => counts[i]! > 0)
+  const own = counts.filter((count) => count > 0)
+  const theirs = await Promise.all(keepers.map((keeper) => countKeys(keeper.node, held)))
+  const surplus = sum(own.map((count, i) => Math.max(0, count - sum(theirs.map((ofKeeper) => ofKeeper[i]!)))))
+  const isAnyTooMany = isSettled === true && link?.state === 'down' && (await hasOtherHistory(node, primary!))
+  return isAnyTooMany || surplus > sum(own) * STALE_SHARE ? surplus : 0
+}
+
+/** Whether the replica has run commands that are not part of its primary's replication history. */
+async function hasOtherHistory(replica: TribNode, primary: TribNode): Promise<boolean> {
+  const [own, theirs] = await Promise.all([infoOf(replica, 'replication'), infoOf(primary, 'replication')])
+  const ends = new Map([[theirs.get('master_replid2'), theirs.get('second_repl_offset')], [theirs.get('master_replid'), theirs.get('master_repl_offset')]])
+  return own.has('master_replid') && Number(own.get('master_repl_offset')) > Number(ends.get(own.get('master_replid')) ?? -1)
+}
+
+function sum(counts: readonly number[]): number {
+  return counts.reduce((total, count) => total + count, 0)
+}

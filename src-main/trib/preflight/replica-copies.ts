@@ -1,0 +1,32 @@
+import type { LoadedNode } from '../cluster-view.ts'
+import { refuseLastCopies } from '../last-copies.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import type { Step } from '../plan/step.ts'
+
+/**
+ * Refuses if a replica has the only copies of keys, and these steps could make it drop them, or give their slots to another node.
+ * @param isSettled false for an operation that has begun
+ * @throws TribRefusal NOT_EMPTY, ConnectFailure
+ */
+export async function refuseEndangeredCopies({ kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>, members: readonly LoadedNode[], isSettled: boolean): Promise<void> {
+  const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
+  const { keepers = [], replicas = [] } = Object.groupBy(members, ({ myself }) => (myself.role !== 'replica' || successorIds.includes(myself.nodeId) ? 'keepers' : 'replicas'))
+  const shardOf = (nodeId: string): string => members.find(({ myself }) => myself.nodeId === nodeId)?.myself.primaryId ?? nodeId
+  const shards = new Set(steps.flatMap((step) => nodesAtRisk(step, kind)).map(shardOf))
+  const covered = steps.flatMap((step) => (step.do === 'add-slots' ? slotsOf(step.ranges) : []))
+  for (const replica of replicas) {
+    if (shards.has(shardOf(replica.myself.nodeId))) await refuseLastCopies(replica, { keepers, isSettled })
+    else if (covered.length > 0) await refuseLastCopies(replica, { keepers, slots: covered })
+  }
+}
+
+export function mayEndangerCopies({ kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>): boolean {
+  return kind !== 'create' && steps.some((step) => step.do === 'add-slots' || nodesAtRisk(step, kind).length > 0)
+}
+
+/** A repair only finishes moves that have begun, and clients may be waiting for that. */
+function nodesAtRisk(step: Step, kind: OperationPlan['kind']): string[] {
+  if (step.do === 'move-slots') return kind === 'fix' ? [] : [step.sourceId, step.targetId]
+  return step.do === 'failover' || step.do === 'restart' ? [step.nodeId] : []
+}
