@@ -21,17 +21,19 @@ export async function verifyingRepair<R extends ChangeRequest, T extends { reado
     const scope = { nodeIds: members.map(({ nodeId }) => nodeId), successorIds: [], sampleSize: SAMPLE_SIZE, mayOverwrite: false }
     const comparison = await Comparison.begin(scope, { nodes, onEvent: request.onEvent, signal: request.signal })
     const operationIds: string[] = []
+    const doubted: TribEvent[] = []
     const onEvent = (event: TribEvent): void => {
       comparison.note(event)
       if (event.kind === 'journal') operationIds.push(event.operationId)
       if (event.kind !== 'verified') request.onEvent(event)
+      else if (!event.isComplete) doubted.push(event)
     }
     const result = await repair({ ...request, onEvent })
     if (operationIds.length === 0) return result
     const { evidence, verdict } = await comparison.compareAll(result.refusals.length === 0 ? 'none' : 'any')
     if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))
     const verified = verifiedOf(evidence, verdict)
-    request.onEvent({ kind: 'verified', ...verified, isComplete: verified.isComplete && result.refusals.length === 0 })
+    request.onEvent({ kind: 'verified', ...verified, isComplete: verified.isComplete && result.refusals.length + doubted.length === 0 })
     return result
   } catch (error) {
     throw asRefusal(error)

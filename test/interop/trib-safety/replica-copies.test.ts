@@ -48,7 +48,7 @@ for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
       const { cluster, primary, replica } = await withReplicas(kind)
       await primary.crash()
       for (const node of cluster.nodes.slice(1, 3)) await node.call('cluster', 'forget', cluster.ids[0]!)
-      expectSuccess(await cluster.trib('fix', cluster.address(1), '--yes'))
+      expect(await cluster.trib('fix', cluster.address(1), '--yes')).toMatchObject({ code: 0, stdout: expect.stringContaining('Not fully verified') })
       expect([await sizesOf(replica), await slotsAt(replica)]).toEqual([[NAMES.length], '0-5460'])
     })
   })
