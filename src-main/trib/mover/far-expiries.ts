@@ -1,11 +1,10 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
 import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { sendToHolder } from './send-to-holder.ts'
 
 /** A year before the greatest expiry time that servers take. A JavaScript number holds it exactly. */
 export const LATEST_END_MS = 9_223_372_000_000_000_000
@@ -32,16 +31,6 @@ export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[],
   }
   if (!warned.has(node)) onEvent({ kind: 'warning', text: `Keys at ${node.name}, such as ${keyText(far[0]!)}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.` })
   warned.add(node)
-}
-
-/** A node that only imports the slot of a key answers after ASKING. */
-async function sendToHolder(node: TribNode, commands: readonly Bytes[][]): Promise<RespValue[]> {
-  const replies = await node.sendAll(commands, PATIENT_MS)
-  const redirected = replies.flatMap((reply, i) => (reply.type === 'error' && reply.message.startsWith('MOVED') ? [i] : []))
-  if (redirected.length === 0) return replies
-  const asked = await node.sendAll(redirected.flatMap((i) => [['ASKING'], commands[i]!]), PATIENT_MS)
-  for (const [at, i] of redirected.entries()) replies[i] = asked[2 * at + 1]!
-  return replies
 }
 
 async function mayHaveExpiries(node: TribNode): Promise<boolean> {

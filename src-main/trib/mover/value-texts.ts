@@ -2,7 +2,8 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import { readPortions } from '../read-portions.ts'
 import type { TribNode } from '../trib-node.ts'
-import { commandFailed, PATIENT_MS, textOrRefuse } from './slot-commands.ts'
+import { sendToHolder } from './send-to-holder.ts'
+import { commandFailed, textOrRefuse } from './slot-commands.ts'
 
 const NO_TYPE = 'none'
 
@@ -18,10 +19,10 @@ export async function valueTexts(node: TribNode, keys: readonly Bytes[]): Promis
 
 async function readTexts(node: TribNode, keys: readonly Bytes[]): Promise<(Bytes | undefined)[]> {
   const types = await typesOf(node, keys)
-  const replies = await ask(node, keys.map((key, i) => readCommand(types[i]!, key)))
+  const replies = await sendToHolder(node, keys.map((key, i) => readCommand(types[i]!, key)))
   // XINFO STREAM FULL exists since 6.0. Older servers get DUMP instead.
   const unread = keys.filter((_, i) => types[i] === 'stream' && isRefused(replies[i]!))
-  const dumps = await ask(node, unread.map((key) => ['DUMP', key]))
+  const dumps = await sendToHolder(node, unread.map((key) => ['DUMP', key]))
   const vectorSets = new Map<Bytes, RespValue | undefined>()
   for (const key of keys.filter((_, i) => types[i] === 'vectorset')) vectorSets.set(key, await readVectorSet(node, key))
   return keys.map((key, i) => {
@@ -38,13 +39,13 @@ async function readTexts(node: TribNode, keys: readonly Bytes[]): Promise<(Bytes
  * @returns undefined if the server refuses one of these commands
  */
 async function readVectorSet(node: TribNode, key: Bytes): Promise<RespValue | undefined> {
-  const [size] = await ask(node, [['VCARD', key]])
+  const [size] = await sendToHolder(node, [['VCARD', key]])
   if (size?.type !== 'integer') return undefined
   // One more, so that an element which was added meanwhile shows.
-  const [listed] = await ask(node, [['VRANDMEMBER', key, String(size.value + 1n)]])
+  const [listed] = await sendToHolder(node, [['VRANDMEMBER', key, String(size.value + 1n)]])
   const elements = replyItems(listed)?.map((element) => replyBytes(element) ?? '').sort()
   if (elements === undefined) return undefined
-  const replies = await ask(node, elements.flatMap((element) => [['VEMB', key, element, 'RAW'], ['VGETATTR', key, element]]))
+  const replies = await sendToHolder(node, elements.flatMap((element) => [['VEMB', key, element, 'RAW'], ['VGETATTR', key, element]]))
   return replies.some(({ type }) => type === 'error') ? undefined : { type: 'bulk', bytes: JSON.stringify([elements, replies.map(plainText)]) }
 }
 
@@ -53,14 +54,8 @@ async function readVectorSet(node: TribNode, key: Bytes): Promise<RespValue | un
  * @throws TribRefusal
  */
 export async function typesOf(node: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
-  const replies = await ask(node, keys.map((key) => ['TYPE', key]))
+  const replies = await sendToHolder(node, keys.map((key) => ['TYPE', key]))
   return replies.map((reply) => (isElsewhere(reply) ? NO_TYPE : textOrRefuse(reply, node, 'TYPE')))
-}
-
-/** ASKING makes a node that is importing the slot answer. At the slot's owner it changes nothing. */
-async function ask(node: TribNode, commands: readonly Bytes[][]): Promise<RespValue[]> {
-  const replies = await node.sendAll(commands.flatMap((command) => [['ASKING'], command]), PATIENT_MS)
-  return replies.filter((_, i) => i % 2 === 1)
 }
 
 /** A node that has opened the slot replies with ASK for a key that it lacks. */
