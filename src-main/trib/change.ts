@@ -28,6 +28,7 @@ import { ATOMIC_SERVERS } from './mover/atomic/offered-dialect.ts'
 import { refuseBigKeys } from './mover/big-keys.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from './mover/move-settings.ts'
 import { chooseWay } from './mover/move-way.ts'
+import { refuseSharedShardIds } from './shard-ids.ts'
 import { reportCheck, type ReportOptions } from './subcommands/check.ts'
 import { asRefusal, connectAll, type TribAccess } from './trib-node.ts'
 import { greatest } from '../engine/extremes.ts'
@@ -189,7 +190,19 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
 
 async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {
   await refuseEndangeredCopies(plan, view.loaded, true)
+  await preflightNewPrimaries(plan, view, request)
   for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]) request.onEvent({ kind: 'warning', text })
+}
+
+async function preflightNewPrimaries({ nodes, steps }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {
+  const joiningIds = steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : []))
+  const joining = nodes.filter(({ nodeId, role }) => role === 'primary' && joiningIds.includes(nodeId) && !view.loaded.some(({ myself }) => myself.nodeId === nodeId))
+  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), access)
+  try {
+    await refuseSharedShardIds(newcomers, view.loaded.map(({ node }) => node))
+  } finally {
+    for (const node of newcomers) node.close()
+  }
 }
 
 function announceDryRun(plan: OperationPlan, onEvent: TribListener, words = `${plan.steps.length} step(s) would be done: ${stepWords(plan.steps)}`): void {

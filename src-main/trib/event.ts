@@ -119,8 +119,8 @@ export type TribEvent =
   | { readonly kind: 'migration'; readonly source: string; readonly target: string; readonly ranges: readonly SlotRange[]; readonly state: string; readonly message: string }
   /** A slot is at its new primary, or its stray keys are where they belong. */
   | { readonly kind: 'slot-moved'; readonly slot: number; readonly source: string; readonly target: string; readonly keyCount: number }
-  /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. It takes one DEL each, unless `commandCount` says otherwise. */
-  | { readonly kind: 'deletion'; readonly node: string; readonly seenAt: string; readonly keys: readonly Bytes[]; readonly commandCount?: number }
+  /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. It takes one DEL each, unless `commandCount` says otherwise. With `isFlush`, an empty node was flushed. */
+  | { readonly kind: 'deletion'; readonly node: string; readonly seenAt: string; readonly keys: readonly Bytes[]; readonly commandCount?: number; readonly isFlush?: true }
   | ({ readonly kind: 'verified' } & Verified)
   | ({ readonly kind: 'progress' } & Progress)
   | ({ readonly kind: 'following' } & Following)

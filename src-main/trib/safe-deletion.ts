@@ -99,6 +99,17 @@ export async function dropUnlessChanged({ holder, owner, onEvent }: Omit<CopiesT
 }
 
 /**
+ * For a node that has just said that it has no keys, and that no client can write to.
+ * @returns false if it refuses the command
+ * @throws ConnectFailure
+ */
+export async function flushEmptyNode(node: TribNode, onEvent: TribListener): Promise<boolean> {
+  if ((await node.send(['FLUSHALL'], PATIENT_MS)).type === 'error') return false
+  onEvent({ kind: 'deletion', node: node.name, seenAt: 'nowhere, as it has no keys', keys: [], isFlush: true })
+  return true
+}
+
+/**
  * The keys of this list that a node has, even if it is only importing their slot.
  * @throws ConnectFailure
  */

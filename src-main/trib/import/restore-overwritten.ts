@@ -50,7 +50,9 @@ async function clearWay(folders: readonly string[], source: TribNode, owners: Ke
 export async function notOverwritten(keys: ReadonlySet<Bytes>, context: OperationContext): Promise<Bytes[]> {
   const folders = overwrittenByImport(context)?.folders ?? []
   if (keys.size === 0 || folders.length === 0) return []
-  return (await Array.fromAsync(compareWithSaved(folders, await KeyOwners.of(context), (key) => keys.has(key)))).flatMap(({ unchanged }) => unchanged)
+  const found: Bytes[] = []
+  for await (const { unchanged } of compareWithSaved(folders, await KeyOwners.of(context), (key) => keys.has(key))) found.push(...unchanged)
+  return found
 }
 
 /** Compares what the cluster has of the saved keys with the value that was saved first. */

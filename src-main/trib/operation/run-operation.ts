@@ -12,6 +12,7 @@ import { preflightOperation, receiversOf } from '../preflight/operation.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { refuseOvertakenImport, refuseRemovingUsedNodes } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
+import { renewShardIds } from '../steps/reset.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
@@ -69,6 +70,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
       request.onEvent({ kind: 'journal', operationId, path: journal.path })
       await closing(journal, () => new Executor(plan.steps, journal, checked).run())
     })
+    await renewShardIds(plan, context)
   })
 }
 
@@ -108,6 +110,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
       await closing(journal, () => new Executor(header.plan.steps, journal, { ...checked, moveRefusal }, findJournal(folder, operationId)).run())
     })
+    await renewShardIds(header.plan, context)
   })
 }
 

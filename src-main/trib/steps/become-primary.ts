@@ -1,4 +1,5 @@
 import type { StepContext } from '../operation/operation-context.ts'
+import { shardTwinOf } from '../shard-ids.ts'
 import { meetEverybody, waitUntilKnown } from './meeting.ts'
 import { resetSafely } from './reset.ts'
 
@@ -9,6 +10,13 @@ import { resetSafely } from './reset.ts'
 export async function becomePrimaryAgain(nodeId: string, receiverId: string, context: StepContext): Promise<void> {
   const { myself } = await (await context.nodes.get(nodeId)).view()
   if (myself.primaryId === undefined || myself.primaryId === receiverId) await returnAsPrimary(nodeId, context)
+}
+
+/** As a replica, it has taken the receiver's shard id. Only a hard reset would change that, and its node id with it. */
+export async function doubtSharedShardId(nodeId: string, receiverId: string, { nodes, verification }: StepContext): Promise<void> {
+  const [node, receiver] = await nodes.all([nodeId, receiverId])
+  if ((await shardTwinOf(node!, [receiver!])) === undefined) return
+  verification?.doubtForGood(`${node!.name} has kept the shard id of ${receiver!.name}, so CLUSTER SHARDS shows them as one. If your clients use that command, remove it with trib shrink, and add it again.`)
 }
 
 /**

@@ -5,6 +5,7 @@ import { meetCommand, whoIsMet } from '../meeting-point.ts'
 import { refuseMergingClusters } from '../preflight/used-since.ts'
 import { meetingPoints } from '../reach.ts'
 import { waitOutBans } from './bans.ts'
+import { clearFormerData } from './former-data.ts'
 
 /** Up to this many nodes, every node meets every other. With more, gossip spreads the news faster than that many packets would. */
 const MEET_ALL_LIMIT = 48
@@ -21,6 +22,7 @@ export async function meetEverybody(nodeIds: readonly string[], context: Operati
   const all = await context.nodes.all(nodeIds)
   const views = await Promise.all(all.map(async (node) => ({ node, ...(await node.view()) })))
   refuseMergingClusters(views)
+  await Promise.all(views.filter(({ myself, lines }) => lines.length === 1 && myself.slotRanges.length === 0).map(({ node }) => clearFormerData(node, context)))
   const points = await meetingPoints(views)
   const isMet = whoIsMet(points)
   const isNew = nodeIds.map((nodeId) => newcomerIds.includes(nodeId))

@@ -2,6 +2,7 @@ import { keyCountOf } from '../databases.ts'
 import { waitForTrim } from '../node-keys.ts'
 import { saveOnlyLibraries } from '../only-libraries.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
+import { presentPrimary } from '../operation/present-primary.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { AgreedStep, ForgetStep, FreshNodesStep, JoinedStep, MeetStep, ReplicateStep, ResetStep, SetEpochStep, ShutdownStep } from '../plan/step.ts'
 import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../cluster-join.ts'
@@ -9,14 +10,18 @@ import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { refuseServingNode } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
+import { reachable } from '../verify/holders.ts'
 import { returnAsPrimary } from './become-primary.ts'
+import { clearFormerData } from './former-data.ts'
 import { meetEverybody, waitUntilKnown } from './meeting.ts'
 import { resetSafely } from './reset.ts'
 import { unmeet } from './unmeeting.ts'
 
 /** The nodes of a new cluster. Undoing resets them until each stays alone: a soft reset keeps a node's id, and needs it to have no keys. */
 export const freshNodes: StepSpec<FreshNodesStep> = {
-  perform: async () => undefined,
+  async perform({ nodeIds }, context) {
+    await Promise.all((await context.nodes.all(nodeIds)).map((node) => clearFormerData(node, context)))
+  },
   undo: ({ nodeIds }, context) => unmeet(nodeIds, [], context),
 }
 
@@ -90,8 +95,21 @@ export const replicate: StepSpec<ReplicateStep> = {
   async undo({ nodeId, previousId, isFresh }, context) {
     if (isFresh === true) return
     if (previousId === null) await returnAsPrimary(nodeId, context)
-    else await follow(nodeId, previousId, context)
+    else await followShardOf(nodeId, previousId, context)
   },
+}
+
+/** A primary that has given away its last slot may be a replica itself by now. It gets its replicas back with its slots. */
+async function followShardOf(nodeId: string, previousId: string, context: StepContext): Promise<void> {
+  const presentId = await presentPrimary(previousId, context)
+  if (presentId !== nodeId) await follow(nodeId, presentId, context)
+}
+
+/** For a primary that has got its slots back. Servers send the replicas of one without slots to the node that took the last. */
+export async function returnReplicas(primaryId: string, receiverId: string, context: StepContext): Promise<void> {
+  const { nodes } = context
+  const replicas = await reachable(nodes, nodes.members.filter((member) => member.primaryId === primaryId).map(({ nodeId }) => nodeId))
+  for (const { myself } of replicas) if (myself.primaryId === receiverId) await follow(myself.nodeId, primaryId, context)
 }
 
 /** Makes a node the replica of a primary. Waits if it has not heard of that primary yet. */

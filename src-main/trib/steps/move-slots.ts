@@ -15,7 +15,8 @@ import type { MoveSlotsStep } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { rangesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
-import { becomePrimaryAgain } from './become-primary.ts'
+import { becomePrimaryAgain, doubtSharedShardId } from './become-primary.ts'
+import { returnReplicas } from './membership.ts'
 
 /** The nodes that have the two roles by now, which may have changed in a failover. */
 interface Ends {
@@ -99,6 +100,8 @@ async function moveBack(touched: readonly number[], ends: Ends, context: StepCon
   await tellSource(moved, ends, context)
   await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
   await moveThem({ sourceId: ends.targetId, targetId: ends.sourceId, slots: back }, context)
+  await returnReplicas(ends.sourceId, ends.targetId, context)
+  await doubtSharedShardId(ends.sourceId, ends.targetId, context)
 }
 
 /**

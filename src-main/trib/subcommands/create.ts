@@ -10,6 +10,7 @@ import type { Step } from '../plan/step.ts'
 import { planCreate, refuseCreate, type CreatePlan } from '../plan/create-plan.ts'
 import { differentUsers } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
+import { refuseSharedShardIds } from '../shard-ids.ts'
 import { asRefusal, connectAll, type NodeView, type TribAccess, type TribNode } from '../trib-node.ts'
 import { announcePlan } from './create-announcement.ts'
 
@@ -65,6 +66,7 @@ export async function createCluster(request: CreateRequest): Promise<CreateResul
   try {
     const candidates = (await readNewcomers(nodes)).map((view): Candidate => ({ nodeId: view.myself.nodeId, ...view.node.address, node: view.node, view }))
     const plan = planCreate(candidates, request.replicas)
+    await refuseSharedShardIds(plan.primaries.map(({ node }) => node.node), [])
     announcePlan(plan, request.onEvent)
     for (const text of await differentUsers(nodes[0]!, nodes.slice(1))) request.onEvent({ kind: 'warning', text })
     if (request.confirm && !(await request.confirm(QUESTION))) throw new TribRefusal('DECLINED', ['*** Aborting...'])

@@ -57,10 +57,14 @@ export class Comparison {
     return Object.fromEntries(this.log)
   }
 
-  /** The servers count trib's own DEL commands with those of clients. This is all that a comparison learns from the mover. */
+  /** The servers count trib's own DEL and FLUSHALL commands with those of clients. This is all that a comparison learns from the mover. */
   note(event: TribEvent): void {
     if (event.kind !== 'deletion') return
-    for (const [nodeId, known] of this.log) if (known.name === event.node) this.log.set(nodeId, { ...known, ownDeletes: known.ownDeletes + (event.commandCount ?? event.keys.length) })
+    for (const [nodeId, known] of this.log) {
+      if (known.name !== event.node) continue
+      const since = { ...known.since, flushes: known.since.flushes - (event.isFlush === true ? 1 : 0) }
+      this.log.set(nodeId, { ...known, since, ownDeletes: known.ownDeletes + (event.commandCount ?? event.keys.length) })
+    }
   }
 
   /**

@@ -1,0 +1,40 @@
+import { keyCountOf } from '../databases.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { waitFor } from '../operation/wait-joined.ts'
+import { flushEmptyNode } from '../safe-deletion.ts'
+import type { TribNode } from '../trib-node.ts'
+
+type Context = Pick<OperationContext, 'onEvent' | 'signal'>
+
+/**
+ * CLUSTER RESET empties a replica in memory only. Its AOF still has the old keys, which its next start would mix with the new ones. And its
+ * former siblings could go on from its replication history, and keep theirs. FLUSHALL reaches both. Does nothing unless the node is empty,
+ * and alone.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function clearFormerData(node: TribNode, context: Context): Promise<void> {
+  const info = await infoOf(node, 'replication')
+  const wasNeverUsed = info.get('master_repl_offset') === '0' && Number(info.get('second_repl_offset') ?? -1) === -1
+  if (wasNeverUsed || !(await isEmptyAndAlone(node)) || (await flushEmptyNode(node, context.onEvent))) return
+  if ((await infoOf(node, 'persistence')).get('aof_enabled') === '1') await rewriteAof(node, context)
+}
+
+/** Then no client can write to it, either. @throws TribRefusal, ConnectFailure */
+export async function isEmptyAndAlone(node: TribNode): Promise<boolean> {
+  const { myself, lines } = await node.view()
+  return lines.length === 1 && myself.slotRanges.length === 0 && (await keyCountOf(node)) === 0
+}
+
+async function rewriteAof(node: TribNode, context: Context): Promise<void> {
+  const isBusy = async (): Promise<boolean> => {
+    const info = await infoOf(node, 'persistence')
+    return info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1'
+  }
+  const waitForRewrite = (): Promise<void> => waitFor(context, async () => ((await isBusy()) ? `${node.name} is rewriting its AOF.` : undefined))
+  await waitForRewrite()
+  const isStarted = (await node.send(['BGREWRITEAOF'])).type !== 'error'
+  await waitForRewrite()
+  if (isStarted && (await infoOf(node, 'persistence')).get('aof_last_bgrewrite_status') === 'ok') return
+  context.onEvent({ kind: 'warning', text: `The AOF of ${node.name} may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
+}

@@ -1,0 +1,67 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { namesIn, operationIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
+import { expectSuccess } from './move-lab.ts'
+
+const WHAT = 'nodes that were reset'
+const AOF = ['--appendonly', 'yes', '--repl-diskless-sync-delay', '0']
+
+/** The fourth node is a replica of the first, and has its keys. */
+async function withReplica(kind: ServerKind) {
+  const { cluster, source: primary } = await threePrimaries(kind, 1, AOF)
+  await writeMixed(primary, namesIn(5000, 300))
+  expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+  const replica = cluster.nodes[3]!
+  await until('its AOF is written', async () => /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await replica.text('info', 'persistence')))
+  return { cluster, primary, replica }
+}
+
+async function keyCountAfterRestart(node: TestNode): Promise<number> {
+  await node.process.stop('SIGTERM')
+  await node.crash()
+  const again = await startNode(node.kind, node.port, ['--cluster-enabled', 'yes', ...AOF], node.folder)
+  onTestFinished(() => again.stop())
+  return (await until('it has loaded its AOF', () => sizesOf(again)))[0]!
+}
+
+for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
+  describe.skipIf(isKindMissing(kind, WHAT))(`a removed replica of ${kind}`, () => {
+    it.each(['+flushall', '-flushall'])('has no former keys in its AOF (%s)', async (rule) => {
+      const { cluster, replica } = await withReplica(kind)
+      await replica.call('acl', 'setuser', 'default', rule)
+      expectSuccess(await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!))
+      expect(await keyCountAfterRestart(replica)).toBe(0)
+    })
+  })
+}
+
+describe.skipIf(isKindMissing('redis-8.8', WHAT))('a former replica', () => {
+  it('joins as a shard of its own', async () => {
+    const { cluster, primary, replica } = await withReplica('redis-8.8')
+    expectSuccess(await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!))
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0)))
+    expect(await replica.text('cluster', 'myshardid')).not.toBe(await primary.text('cluster', 'myshardid'))
+  })
+
+  it('that somebody else has reset needs a hard reset, and then loses the keys in its AOF', async () => {
+    const { cluster, replica } = await withReplica('redis-8.8')
+    for (const node of cluster.nodes.slice(0, 3)) await node.call('cluster', 'forget', cluster.ids[3]!)
+    await replica.call('cluster', 'reset', 'soft')
+    expect(await cluster.trib('grow', cluster.address(0), cluster.address(3), '--dry-run')).toMatchObject({ code: 1, stderr: expect.stringContaining('CLUSTER RESET HARD') })
+    await replica.call('cluster', 'reset', 'hard')
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0)))
+    expect(await keyCountAfterRestart(replica)).toBe(0)
+  })
+})
+
+describe.skipIf(isKindMissing('redis-8.8', WHAT))('the rollback of a shrink that had moved the last slot', () => {
+  it('gives the primary its replica back, and says that it shares a shard id', async () => {
+    const { cluster, primary, replica } = await withReplica('redis-8.8')
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-cluster|forget')
+    const { stderr } = await cluster.trib('shrink', cluster.address(1), cluster.ids[0]!, '--yes')
+    expect(await cluster.trib('rollback', operationIn(stderr))).toMatchObject({ code: 0, stdout: expect.stringContaining('has kept the shard id') })
+    expect([await sizesOf(primary), ((await replica.call('role')) as unknown[])[2]]).toEqual([[300], primary.port])
+  })
+})
