@@ -15,9 +15,12 @@ type Context = Pick<OperationContext, 'onEvent' | 'signal'>
  */
 export async function clearFormerData(node: TribNode, context: Context): Promise<void> {
   const info = await infoOf(node, 'replication')
-  const wasNeverUsed = info.get('master_repl_offset') === '0' && Number(info.get('second_repl_offset') ?? -1) === -1
-  if (wasNeverUsed || !(await isEmptyAndAlone(node)) || (await flushEmptyNode(node, context.onEvent))) return
-  if ((await infoOf(node, 'persistence')).get('aof_enabled') === '1') await rewriteAof(node, context)
+  const wasNeverUsed = info.size > 0 && Number(info.get('master_repl_offset') ?? 0) === 0 && Number(info.get('second_repl_offset') ?? -1) === -1
+  if (wasNeverUsed || !(await isEmptyAndAlone(node))) return
+  const isFlushed = await flushEmptyNode(node, context.onEvent)
+  // Valkey 9 also writes the reset to its AOF, and would run it again at its next start.
+  if ((await infoOf(node, 'persistence')).get('aof_enabled') !== '1' || (await rewriteAof(node, context)) || isFlushed) return
+  context.onEvent({ kind: 'warning', text: `The AOF of ${node.name} may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
 }
 
 /** Then no client can write to it, either. @throws TribRefusal, ConnectFailure */
@@ -26,7 +29,8 @@ export async function isEmptyAndAlone(node: TribNode): Promise<boolean> {
   return lines.length === 1 && myself.slotRanges.length === 0 && (await keyCountOf(node)) === 0
 }
 
-async function rewriteAof(node: TribNode, context: Context): Promise<void> {
+/** @returns whether it has succeeded */
+async function rewriteAof(node: TribNode, context: Context): Promise<boolean> {
   const isBusy = async (): Promise<boolean> => {
     const info = await infoOf(node, 'persistence')
     return info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1'
@@ -35,6 +39,5 @@ async function rewriteAof(node: TribNode, context: Context): Promise<void> {
   await waitForRewrite()
   const isStarted = (await node.send(['BGREWRITEAOF'])).type !== 'error'
   await waitForRewrite()
-  if (isStarted && (await infoOf(node, 'persistence')).get('aof_last_bgrewrite_status') === 'ok') return
-  context.onEvent({ kind: 'warning', text: `The AOF of ${node.name} may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
+  return isStarted && (await infoOf(node, 'persistence')).get('aof_last_bgrewrite_status') === 'ok'
 }

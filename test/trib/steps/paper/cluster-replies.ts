@@ -3,7 +3,7 @@ import { rangesOf } from '../../../../src-main/trib/plan/slot-ranges.ts'
 import type { PaperNode } from './paper-node.ts'
 import type { Reply } from './paper-stream.ts'
 
-const QUESTIONS = ['MYID', 'NODES', 'INFO', 'COUNTKEYSINSLOT', 'GETKEYSINSLOT']
+const QUESTIONS = ['MYID', 'MYSHARDID', 'NODES', 'INFO', 'COUNTKEYSINSLOT', 'GETKEYSINSLOT']
 
 export function clusterReply(node: PaperNode, args: readonly string[]): Reply {
   const [verb = '', ...rest] = args
