@@ -94,6 +94,9 @@ async function surveyMoves(view: ClusterView, moves: readonly SlotMove[]): Promi
  * @throws TribRefusal BIG_KEYS if there are big keys and the settings don't allow them
  */
 export async function planMoves(view: ClusterView, moves: readonly SlotMove[], request: ChangeRequest, newcomers: readonly PlannedNode[] = []): Promise<Step[]> {
+  // First, because a plan that is refused has cost such a node keys, too.
+  const full = await Promise.all(view.loaded.filter(({ myself }) => myself.role === 'primary').map(({ node }) => fullNodeWarning(node)))
+  for (const text of full) if (text !== undefined) request.onEvent({ kind: 'warning', text })
   const surveyed = await surveyMoves(view, moves)
   // Held back, because the estimates are announced first.
   const ways: TribEvent[] = []
@@ -103,8 +106,7 @@ export async function planMoves(view: ClusterView, moves: readonly SlotMove[], r
   const names = new Map([...plannedNodes(view), ...newcomers].map((node) => [node.nodeId, formatAddress(node)]))
   announceEstimates(estimates, (nodeId) => names.get(nodeId) ?? nodeId, request.onEvent)
   for (const way of ways) request.onEvent(way)
-  const full = await Promise.all(view.loaded.filter(({ myself }) => myself.role === 'primary').map(({ node }) => fullNodeWarning(node)))
-  for (const text of [...warnings, ...full]) if (text !== undefined) request.onEvent({ kind: 'warning', text })
+  for (const text of warnings) request.onEvent({ kind: 'warning', text })
   const steps = moveSteps(moves)
   if (request.settings?.moveBigKeys !== true) {
     const stopping = byKeys.find(({ bigKeys }) => bigKeys.length > 0)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { keySlot } from '../../src-main/engine/key-slot.ts'
 import type { NodeAddress } from '../../src-main/explorer/hop-trace.ts'
-import { DEFAULT_MOVE_SETTINGS, importKeysFrom, resumeOperation, type TribEvent, TribRefusal } from '../../src-main/trib/api.ts'
+import { DEFAULT_MOVE_SETTINGS, importKeysFrom, resumeOperation, TribRefusal } from '../../src-main/trib/api.ts'
 import { type Finished, slotscope } from '../support/program.ts'
 import { startNodes, type TestNode } from '../support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, type ServerKind } from '../support/server-kinds.ts'
@@ -158,14 +158,16 @@ describe.each(KINDS)('keys that arrive without a word: %s', (kind) => {
     for (const name of names) await standalone.call('set', name, 'value')
     const sleeper = cluster.nodes[0]!.process.child
     // What it is sent meanwhile waits in its socket, and is done when it wakes up; the source has given up by then.
-    const onEvent = (event: TribEvent): void => {
-      if (event.kind !== 'note' || !event.text.startsWith('*** Importing')) return
+    const sleepAtMigrate = async (): Promise<void> => {
+      await until('the first MIGRATE waits', async () => /flags=\w*b\w* .*cmd=migrate/.test(await standalone.text('client', 'list')))
       sleeper.kill('SIGSTOP')
       setTimeout(() => sleeper.kill('SIGCONT'), 1200)
+      await standalone.call('client', 'unpause')
     }
+    await standalone.call('client', 'pause', 30_000, 'write')
     const [seed, source] = [cluster.nodes[1]!, standalone].map(({ port }) => ({ host: '127.0.0.1', port })) as [NodeAddress, NodeAddress]
     const request = { seed, source, copy, journalFolder, settings: { ...DEFAULT_MOVE_SETTINGS, migrateTimeoutMs: 300 } }
-    const failure: unknown = await importKeysFrom({ ...request, onEvent }).then(() => undefined, (error: unknown) => error)
+    const [failure] = await Promise.all([importKeysFrom({ ...request, onEvent: () => undefined }).then(() => undefined, (error: unknown) => error), sleepAtMigrate()])
     expect(failure).toBeInstanceOf(TribRefusal)
     expect((failure as TribRefusal).message).toContain('IOERR')
     await until('the late key is there', async () => (await cluster.nodes[0]!.call('exists', late!)) === 1)

@@ -16,6 +16,8 @@ export interface FirstKey {
   readonly isCopied: boolean
   /** Sends MIGRATE for the key to the sender. */
   readonly migrate: (how: { readonly copy?: boolean; readonly replace?: boolean }) => Promise<RespValue>
+  /** Throws if the receiver has been replaced by a replica. */
+  readonly confirm?: () => Promise<void>
   /** What to tell the user if the sender reaches another server. */
   readonly advice: string
   readonly onEvent: TribListener
@@ -33,6 +35,7 @@ export async function sendFirstKey(request: FirstKey): Promise<RespValue> {
   let reply!: RespValue
   const isDropped = await dropUnlessChanged({ holder: sender, owner: receiver, onEvent }, key, async () => {
     reply = await copyAndLook(request)
+    await request.confirm?.()
     return replyBytes(reply) === 'OK'
   })
   // The copy is out of date if a client has written to the key at the sender.

@@ -49,7 +49,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkAof, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
@@ -79,6 +79,15 @@ async function checkWrites({ source, target }: ComingMove): Promise<Finding> {
   await refuseWithoutDisk(target)
   if ((await commonDialect(source, target)) === undefined || (await replicasToWrite(target)) === undefined) return {}
   return { obstacle: `${target.name} may refuse writes while too few replicas follow it (min-replicas-to-write).` }
+}
+
+/** Valkey leaves slots that it is importing out of an AOF without an RDB preamble, if that is rewritten meanwhile. */
+async function checkAof({ source, target, targetReplicas }: ComingMove): Promise<Finding> {
+  if ((await commonDialect(source, target)) !== 'valkey') return {}
+  for (const node of [target, ...targetReplicas]) {
+    if ((await settingOf(node, 'aof-use-rdb-preamble')) === 'no' && (await settingOf(node, 'appendonly')) === 'yes') return { obstacle: `${node.name} may leave arriving keys out of its AOF (aof-use-rdb-preamble no).` }
+  }
+  return {}
 }
 
 /** A client may write its first key to another database at any moment. */

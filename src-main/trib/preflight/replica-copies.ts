@@ -3,6 +3,7 @@ import { refuseLastCopies } from '../last-copies.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import type { Step } from '../plan/step.ts'
+import { readReplicaLink } from '../replica-link.ts'
 
 /**
  * Refuses if a replica has the only copies of keys, and these steps could make it drop them, or give their slots to another node.
@@ -11,7 +12,9 @@ import type { Step } from '../plan/step.ts'
  */
 export async function refuseEndangeredCopies({ kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>, members: readonly LoadedNode[], isSettled: boolean): Promise<void> {
   const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
-  const { keepers = [], replicas = [] } = Object.groupBy(members, ({ myself }) => (myself.role !== 'replica' || successorIds.includes(myself.nodeId) ? 'keepers' : 'replicas'))
+  const keepers = members.filter(({ myself }) => myself.role !== 'replica')
+  const replicas = members.filter(({ myself }) => myself.role === 'replica' && !successorIds.includes(myself.nodeId))
+  for (const member of members) if (successorIds.includes(member.myself.nodeId) && (await keepsOwnKeys(member, members))) keepers.push(member)
   const shardOf = (nodeId: string): string => members.find(({ myself }) => myself.nodeId === nodeId)?.myself.primaryId ?? nodeId
   const shards = new Set(steps.flatMap((step) => nodesAtRisk(step, kind)).map(shardOf))
   const covered = steps.flatMap((step) => (step.do === 'add-slots' ? slotsOf(step.ranges) : []))
@@ -19,6 +22,13 @@ export async function refuseEndangeredCopies({ kind, steps }: Pick<OperationPlan
     if (shards.has(shardOf(replica.myself.nodeId))) await refuseLastCopies(replica, { keepers, isSettled })
     else if (covered.length > 0) await refuseLastCopies(replica, { keepers, slots: covered })
   }
+}
+
+/** A replica with a link may still have keys whose deletion is on its way. */
+async function keepsOwnKeys({ node, myself }: LoadedNode, members: readonly LoadedNode[]): Promise<boolean> {
+  if (myself.role !== 'replica') return false
+  const primary = members.find((member) => member.myself.nodeId === myself.primaryId)
+  return primary === undefined || (await readReplicaLink(node, primary.node)).state === 'down'
 }
 
 export function mayEndangerCopies({ kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>): boolean {

@@ -41,7 +41,7 @@ export async function unknownRoom(node: TribNode): Promise<string | undefined> {
 /** A warning for a node that has no room even for trib's connections and the packets of a move. @throws ConnectFailure */
 export async function fullNodeWarning(node: TribNode): Promise<string | undefined> {
   const room = await roomAt(node)
-  return room?.evicts === true && room.freeBytes < RESERVE_BYTES ? `${node.name} is full, and may evict a few keys for the buffers of trib's connections, also in a dry run.` : undefined
+  return room?.evicts === true && room.freeBytes < RESERVE_BYTES ? `${node.name} is full, and may evict keys for the buffers and statistics of trib's commands, also in a dry run.` : undefined
 }
 
 /** By the names of INFO memory. */

@@ -81,6 +81,11 @@ interface Failure {
   readonly message: string
 }
 
+/** A node may hang in any command until it is replaced. So ask nothing of a target between this and the source's deletion. */
+async function confirmAll(guards: readonly FailoverGuard[]): Promise<void> {
+  await Promise.all(guards.map((guard) => guard.confirm()))
+}
+
 class ImportRun {
   private readonly source: TribNode
   private readonly step: ImportKeysStep
@@ -187,9 +192,8 @@ class ImportRun {
     const guards = await this.guardsOf(ownerIds)
     const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))
     for (let at = 0; at < keys.length; at += atOnce) {
-      await Promise.all(guards.map((guard) => guard.confirm()))
       const some = keys.slice(at, at + atOnce)
-      await this.migrate(some, targets.slice(at, at + atOnce), least(guards.map(({ timeoutMs }) => timeoutMs)))
+      await this.migrate(some, targets.slice(at, at + atOnce), guards)
       if (!this.step.copy) guards.forEach((guard, i) => guard.received(() => some.filter((key) => this.owners.ownerOf(key) === ownerIds[i])))
     }
   }
@@ -199,9 +203,11 @@ class ImportRun {
   }
 
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
-  private async migrate(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<void> {
-    this.moved?.sent(keys, await this.inCluster(keys.filter((key) => !this.replaces(key) && !this.unsure.has(key))))
-    const replies = await this.send(keys, targets, timeoutMs)
+  private async migrate(keys: readonly Bytes[], targets: readonly string[], guards: readonly FailoverGuard[]): Promise<void> {
+    const ownKeys = await this.inCluster(keys.filter((key) => !this.replaces(key) && !this.unsure.has(key)))
+    await confirmAll(guards)
+    this.moved?.sent(keys, ownKeys)
+    const replies = await this.send(keys, targets, guards)
     const stayed: Bytes[] = []
     const unheardOf: Bytes[] = []
     for (const [i, reply] of replies.entries()) {
@@ -219,23 +225,25 @@ class ImportRun {
   }
 
   /** @returns the source's reply for each key */
-  private async send(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<RespValue[]> {
+  private async send(keys: readonly Bytes[], targets: readonly string[], guards: readonly FailoverGuard[]): Promise<RespValue[]> {
     const { nodes, access: { credentials }, settings } = this.context
-    const first = await this.sendFirstKeys(keys, targets, timeoutMs)
+    const timeoutMs = least(guards.map((guard) => guard.timeoutMs))
+    const first = await this.sendFirstKeys(keys, targets, timeoutMs, () => confirmAll(guards))
+    await confirmAll(guards)
     const commands = keys.flatMap((key, i) => (first.has(key) ? [] : [migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key), credentials })]))
     const replies = commands.length === 0 ? [] : await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
     return keys.map((key) => first.get(key) ?? replies.shift()!)
   }
 
   /** Sends one key after the other to each node, until one is seen there. @returns the replies, but for keys that the node had already */
-  private async sendFirstKeys(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number): Promise<Map<Bytes, RespValue>> {
+  private async sendFirstKeys(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number, confirm: () => Promise<void>): Promise<Map<Bytes, RespValue>> {
     const { source, context: { nodes, access: { credentials }, settings, onEvent } } = this
     const replies = new Map<Bytes, RespValue>()
     for (const [i, ownerId] of targets.entries()) {
       if (this.reachedIds.has(ownerId)) continue
       const key = keys[i]!
       const reply = await sendFirstKey({
-        sender: source, receiver: await nodes.get(ownerId), key, isCopied: this.step.copy, onEvent,
+        sender: source, receiver: await nodes.get(ownerId), key, isCopied: this.step.copy, confirm, onEvent,
         migrate: (how) => source.send(migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, ...how, credentials }), settings.migrateTimeoutMs * 2),
         advice: 'Use --live, which copies the keys through this machine.',
       })

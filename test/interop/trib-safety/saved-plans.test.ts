@@ -59,6 +59,7 @@ describe.skipIf(isMissing)('what comes to a cluster', () => {
     onTestFinished(() => server.stop())
     await fill(server, NAMES, 'value')
     expectSuccess(await cluster.trib('import', cluster.address(0), '--from', `127.0.0.2:${server.port}`))
-    expect([await sizesOf(server, source), /cmdstat_migrate:calls=(\d+)/.exec(await server.text('info', 'commandstats'))![1]]).toEqual([[0, 100], '101'])
+    const stats = await server.text('info', 'commandstats')
+    expect([await sizesOf(server, source), /cmdstat_migrate:calls=(\d+)/.exec(stats)?.[1], /cmdstat_del:calls=(\d+)/.exec(stats)?.[1]]).toEqual([[0, 100], '100', '1'])
   })
 })
