@@ -78,6 +78,7 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
     await fill(primaries)
     expect((await slotscope(['trib', 'add-node', '--slave', '--master-id', await nodes[1]!.text('cluster', 'myid'), fourth, first])).code).toBe(0)
     await until('the replica has its keys', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+    for (const node of primaries) await until('its role is known', async () => (await node.text('cluster', 'nodes')).includes('slave'))
   })
   afterAll(() => stopNodes(nodes))
 

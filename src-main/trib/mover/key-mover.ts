@@ -141,8 +141,8 @@ export class KeyMover {
 
   private async sendAll(batches: readonly (readonly Bytes[])[], replace: boolean): Promise<(Bytes | undefined)[]> {
     const guard = await FailoverGuard.of(this.ends.target, this.context)
-    await guard.confirm()
     await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
+    await guard.confirm()
     const replies = await this.ends.source.sendAll(batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)), this.replyTimeoutMs)
     guard.received(() => batches.flat())
     return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))

@@ -108,6 +108,14 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     expect(moving.output).toMatch(new RegExp(`${cluster.address(2)} is full.*${cluster.address(2)} has evicted \\d+ keys meanwhile.*Not fully verified`, 's'))
   })
 
+  it('warns of a full target also if the plan is refused', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fill(source, namesIn(2000, 2000), noise(1000))
+    await leaveRoom(target, 300_000)
+    const { code, stdout, stderr } = await cluster.trib(...reshard(cluster, '--dry-run'))
+    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(`${cluster.address(1)} is full`)])
+  })
+
   it('opens no slot with a key that the user may not access', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     await writeMixed(source, [...namesIn(2000, 500), ...namesIn(2000, 1, 'other')])

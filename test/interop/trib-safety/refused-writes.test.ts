@@ -33,6 +33,16 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT))('a target that would refuse wh
   })
 })
 
+it.skipIf(isKindMissing('valkey-9', WHAT))('a target whose AOF would leave out an atomic import gets its keys one by one', async () => {
+  const { cluster, source, target } = await threePrimaries('valkey-9')
+  await writeMixed(source, namesIn(100, 300))
+  await target.call('config', 'set', 'aof-use-rdb-preamble', 'no', 'appendonly', 'yes')
+  const reshard = ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-99', '--yes']
+  expect(await cluster.trib(...reshard, '--migration', 'atomic')).toMatchObject({ code: 1, stderr: expect.stringContaining('aof-use-rdb-preamble no') })
+  expectSuccess(await cluster.trib(...reshard))
+  expect([await sizesOf(source, target), await source.call('cluster', 'getslotmigrations')]).toEqual([[0, 300], []])
+})
+
 describe.skipIf((['redis-6.2', 'redis-7.4'] as const).some((kind) => isKindMissing(kind, WHAT)))('a server whose scripts cannot be stopped', () => {
   it('is not switched over while clients run them, and not called verified afterwards', async () => {
     const { cluster } = await threePrimaries('redis-7.4')
