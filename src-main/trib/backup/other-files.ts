@@ -1,11 +1,12 @@
 import { readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { greatest } from '../../engine/extremes.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { isSnapshot } from './snapshot-backup.ts'
 
 const APPEND_ONLY = /^[^.].*\.aof$/i
+const MANIFEST = /\.manifest$/i
 /** It always has the writes since the RDB file beside it, whatever the times of copied files say. */
 const INCREMENT = /^[^/\\]*\.incr\.aof$/i
 
@@ -18,19 +19,31 @@ export function refuseNewerFiles(folder: string, chosen: readonly string[], isPa
   if (chosen.length === 0) return
   const changedAtMs = (name: string): number => statSync(join(folder, name)).mtimeMs
   const chosenAtMs = greatest(chosen.map(changedAtMs))
-  const others = [...appendOnlyFiles(folder), ...(chosen.some(isSnapshot) ? [] : readdirSync(folder).filter(isSnapshot))].filter((name) => statSync(join(folder, name)).size > 0)
+  const others = [...appendOnlyFiles(folder, onEvent), ...(chosen.some(isSnapshot) ? [] : readdirSync(folder).filter(isSnapshot))].filter((name) => statSync(join(folder, name)).size > 0)
   const newer = others.find((name) => INCREMENT.test(name) || changedAtMs(name) > chosenAtMs)
   if (newer !== undefined && !isPartial) {
-    const advice = isSnapshot(newer) && !newer.startsWith('appendonlydir') ? 'Put the RDB files and nodes.json into a folder of their own.' : 'Start a server on these files, and use trib import.'
+    const advice = isSnapshot(newer) && dirname(newer) === '.' ? 'Put the RDB files and nodes.json into a folder of their own.' : 'Start a server on these files, and use trib import.'
     throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${newer} has newer writes than the files beside it, and restore does not read it.`, `      ${advice} --partial restores the older files.`])
   }
   if (others.length > 0) onEvent({ kind: 'warning', text: `These files may have other keys, and are not read: ${others.join(', ')}` })
 }
 
-/** Since Redis 7.0 they are in a folder of their own. */
-function appendOnlyFiles(folder: string): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    if (!entry.isDirectory()) return APPEND_ONLY.test(entry.name) ? [entry.name] : []
-    return entry.name === 'appendonlydir' ? readdirSync(join(folder, entry.name)).filter((name) => APPEND_ONLY.test(name) || isSnapshot(name)).map((name) => join(entry.name, name)) : []
+/** Since Redis 7.0 they are in a folder of their own, which may have any name. */
+function appendOnlyFiles(folder: string, onEvent: TribListener): string[] {
+  return readdirSync(folder).flatMap((entry) => {
+    const path = join(folder, entry)
+    const stats = statSync(path, { throwIfNoEntry: false })
+    if (stats?.isDirectory() !== true) return stats !== undefined && APPEND_ONLY.test(entry) ? [entry] : []
+    const names = namesIn(path, onEvent)
+    return names.some((name) => APPEND_ONLY.test(name) || MANIFEST.test(name)) ? names.filter((name) => APPEND_ONLY.test(name) || isSnapshot(name)).map((name) => join(entry, name)) : []
   })
+}
+
+function namesIn(folder: string, onEvent: TribListener): string[] {
+  try {
+    return readdirSync(folder)
+  } catch (error) {
+    onEvent({ kind: 'warning', text: `This folder may have other keys, and cannot be read: ${error instanceof Error ? error.message : folder}` })
+    return []
+  }
 }

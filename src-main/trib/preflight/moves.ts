@@ -1,6 +1,7 @@
 import { refuseMissingDatabases } from '../databases.ts'
 import { librariesIfListed, notIn } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
+import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
@@ -11,6 +12,7 @@ import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
+import { durationText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseForbiddenKeys, refuseWithoutSelect } from './key-rights.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
@@ -37,6 +39,8 @@ export interface Preflight {
 
 /** An atomic import ignores `maxmemory`, and a size is only an estimate. Above this share of the room, the target is asked key by key. */
 const SAFE_SHARE_OF_ROOM = 0.5
+/** Clocks that NTP keeps are closer than this. */
+const SAME_CLOCK_MS = 250
 
 /**
  * Asks the servers whether these moves can be done without losing a key. Changes nothing.
@@ -49,7 +53,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkAof, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkAof, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
@@ -88,6 +92,16 @@ async function checkAof({ source, target, targetReplicas }: ComingMove): Promise
     if ((await settingOf(node, 'aof-use-rdb-preamble')) === 'no' && (await settingOf(node, 'appendonly')) === 'yes') return { obstacle: `${node.name} may leave arriving keys out of its AOF (aof-use-rdb-preamble no).` }
   }
   return {}
+}
+
+/** An atomic migration sends the time at which a key expires, and the target reads that by its own clock. */
+async function checkClocks({ source, target }: ComingMove): Promise<Finding> {
+  if ((await commonDialect(source, target)) === undefined) return {}
+  const aheadMs = await clockDifferenceMs(source, target)
+  if (aheadMs === undefined) return { obstacle: `This user may not compare the clocks of ${source.name} and ${target.name} (TIME).` }
+  if (Math.abs(aheadMs) <= SAME_CLOCK_MS) return {}
+  const obstacle = `The clock of ${target.name} is ${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of ${source.name}.`
+  return { obstacle, warning: `${obstacle} Keys move one by one, so that they keep their time to live.` }
 }
 
 /** A client may write its first key to another database at any moment. */

@@ -11,6 +11,7 @@ import { BringBack } from '../import/bring-back.ts'
 import { dropEqualCopies, levelEqualCopy } from '../import/equal-copies.ts'
 import { isBusy, sendFirstKey } from '../import/first-key.ts'
 import { connectSource } from '../import/import-source.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
@@ -131,6 +132,7 @@ class ImportRun {
     this.refuseFailures(keyCount)
     bigKeys.refuse()
     if (!this.step.copy) await this.doubtKeysLeft()
+    await this.doubtStaleSource()
     await this.context.verification?.watchServer(this.source)
     await this.context.verification?.checkArrivals()
   }
@@ -155,6 +157,11 @@ class ImportRun {
       if (keys.length === 0) continue
       return context.verification?.doubt(`${source.name} still has ${counted(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`)
     }
+  }
+
+  private async doubtStaleSource(): Promise<void> {
+    const status = (await infoOf(this.source, 'replication')).get('master_link_status')
+    if (status === 'down') this.context.verification?.doubt(`${this.source.name} is a replica whose link is down, so its keys may be old. Import from its master.`)
   }
 
   /** Loads the function libraries, and lets the verification read the source. */

@@ -95,6 +95,7 @@ async function clearKeys(planned: Ends, ends: Ends, context: StepContext): Promi
 
 async function moveBack(touched: readonly number[], ends: Ends, context: StepContext): Promise<void> {
   const { moved, started } = await endMoves(touched, ends, context)
+  await closeReturned(touched, await context.nodes.get(ends.targetId))
   const back = [...moved, ...started].sort((a, b) => a - b)
   if (back.length === 0) return
   await tellSource(moved, ends, context)
@@ -102,6 +103,14 @@ async function moveBack(touched: readonly number[], ends: Ends, context: StepCon
   await moveThem({ sourceId: ends.targetId, targetId: ends.sourceId, slots: back }, context)
   await returnReplicas(ends.sourceId, ends.targetId, context)
   await doubtSharedShardId(ends.sourceId, ends.targetId, context)
+}
+
+/** A rollback may have been killed when the source had taken slots back, and before the target was told. Gossip leaves them open there. */
+async function closeReturned(touched: readonly number[], target: TribNode): Promise<void> {
+  const { myself } = await target.view()
+  const [owned, wanted] = [new Set(slotsOf(myself.slotRanges)), new Set(touched)]
+  const returned = myself.migrating.map(({ slot }) => slot).filter((slot) => wanted.has(slot) && !owned.has(slot))
+  if (returned.length > 0 && myself.role !== 'replica') await setSlots(target, returned, ['STABLE'])
 }
 
 /**

@@ -3,6 +3,7 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotSignature } from '../agreement.ts'
 import { BackupFolder, keyFileName, keyFilesIn, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'
+import { lockBackupFolder } from '../backup/folder-lock.ts'
 import { readKeyFile } from '../backup/key-files.ts'
 import { firstOfEach, libraryLines, readLibraryFile, type NamedCode } from '../backup/library-file.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
@@ -48,6 +49,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   const { onEvent } = request
   const view = await loadCluster(request.seed, request)
   let folder: BackupFolder | undefined
+  let unlock: (() => void) | undefined
   try {
     const { findings } = reportCheck(view, request)
     if (findings.length > 0) onEvent({ kind: 'warning', text: 'The cluster needs repair: the backup holds what its reachable primaries hold.' })
@@ -56,6 +58,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
       return { keyCount: 0 }
     }
     folder = new BackupFolder(request.folder)
+    unlock = lockBackupFolder(folder.path)
     for (const text of await Promise.all(primariesOf(view).map(({ node }) => limitToVisibleDatabase(node)))) if (text !== undefined) onEvent({ kind: 'warning', text })
     const check = await BackupCheck.begin(primariesOf(view))
     await keepLibraries(view, folder, onEvent)
@@ -72,6 +75,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   } catch (error) {
     throw namedIncomplete(asRefusal(error), folder)
   } finally {
+    unlock?.()
     view.close()
   }
 }

@@ -93,6 +93,6 @@ export function hasRefusedImport(node: NodeActivity): boolean {
 }
 
 /** Such a node counts the commands that bring it the keys as if a client had sent them. */
-function hasImported({ isTarget, since }: NodeActivity): boolean {
+export function hasImported({ isTarget, since }: NodeActivity): boolean {
   return isTarget && since.slotSyncs > 0
 }

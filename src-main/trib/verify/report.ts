@@ -3,7 +3,7 @@ import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { rangesText } from '../transcript/lines.ts'
 import type { Verified } from '../event.ts'
-import { keyCountOf, type Evidence, type Verdict } from './verdict.ts'
+import { keyCountOf, unexplainedChanges, type Evidence, type Verdict } from './verdict.ts'
 
 const NAMED_KEYS = 5
 const NAMED_RANGES = 40
@@ -48,6 +48,11 @@ export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
     ...disturbanceLines(evidence),
   ].filter((line) => line !== false)
   return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))
+}
+
+export function changeWarnings(evidence: Evidence): string[] {
+  const keys = unexplainedChanges(evidence)
+  return keys.length === 0 ? [] : [`${keys.length} keys of the sample have another type or expiry, and the servers' counters do not show that clients changed them: ${namesOf(keys)}.`]
 }
 
 /** What has happened to the nodes that may have cost keys. */

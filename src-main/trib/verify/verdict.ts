@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { SampledKey } from '../key-sample.ts'
 import type { Activity } from './activity.ts'
-import { countedTwice, hasRefusedImport, totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
+import { countedTwice, hasImported, hasRefusedImport, totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** All that a verdict rests on. */
@@ -115,7 +115,9 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
     // Deleting commands may have found nothing to delete, so they prove little where there is a likelier cause.
     const deletedCount = Math.max(missing.length, fewerCount - expired) - activity.evicted
     const isLarge = deletedCount > mostDoubt(evidence) + due.possible
-    if (deletedCount <= 0 || !isDisturbed(evidence) || isAsPlanned(evidence)) return isLarge || isSuspect(missing, evidence.before.sample) ? 'unsure' : 'verified'
+    // Any cache has writes and expiries all the time, so these prove little, too.
+    const isUnproven = missing.length - removed >= SUSPECT_KEYS || isSuspect(missing, evidence.before.sample)
+    if (deletedCount <= 0 || !isDisturbed(evidence) || isAsPlanned(evidence)) return isLarge || isUnproven ? 'unsure' : 'verified'
     return isLarge ? 'failed' : 'unsure'
   }
   const doubt = Math.min(doubtOf(shortfalls, evidence.activity, activity), mostDoubt(evidence))
@@ -171,9 +173,25 @@ function isSuspect(missing: readonly SampledKey[], sample: readonly SampledKey[]
   return [...Map.groupBy(missing, ({ type }) => type)].some(([type, gone]) => gone.length >= SUSPECT_KEYS && gone.length >= SUSPECT_SHARE * sampled.get(type)!.length)
 }
 
-function changedKeys({ before, found, nowMs, activity: nodes, mayOverwrite }: Evidence, activity: Activity): SampledKey[] {
+function changedKeys(evidence: Evidence, activity: Activity): SampledKey[] {
+  const { activity: nodes, mayOverwrite } = evidence
   const hasWriters = activity.overwrites + activity.rareRemovals + activity.removals + activity.deletes + activity.evicted > 0
-  if (mayOverwrite === true || hasWriters || nodes.length === 0 || nodes.some((node) => node.hasRestarted || node.unsureDeletes > 0)) return []
+  return mayOverwrite === true || hasWriters || nodes.length === 0 || nodes.some((node) => node.hasRestarted || node.unsureDeletes > 0) ? [] : differingKeys(evidence)
+}
+
+/**
+ * Keys of the sample with another type or expiry, if clients are unlikely to have changed so many. A target counts the commands of an atomic
+ * migration as writes, so only those at the other nodes are an explanation.
+ */
+export function unexplainedChanges(evidence: Evidence): SampledKey[] {
+  if (evidence.mayOverwrite === true || evidence.activity.length === 0) return []
+  const differing = differingKeys(evidence)
+  const { overwrites, rareRemovals } = totalActivity(evidence.activity.filter((node) => !hasImported(node)))
+  const volatileCount = evidence.before.sample.filter((key) => key.endsAtMs !== undefined && !isDue(key, evidence.nowMs)).length
+  return differing.length - overwrites - rareRemovals >= Math.max(SUSPECT_KEYS, SUSPECT_SHARE * volatileCount) ? differing : []
+}
+
+function differingKeys({ before, found, nowMs }: Evidence): SampledKey[] {
   return before.sample.filter((key, i) => {
     const now = found[i]
     if (now === undefined || now.type === 'none' || isDue(key, nowMs)) return false

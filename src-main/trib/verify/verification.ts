@@ -17,8 +17,9 @@ import { EvictionWatch } from './eviction-watch.ts'
 import type { Expectation } from './expectation.ts'
 import { FirstBatches } from './first-batch.ts'
 import { shardMembers, unlessGone } from './holders.ts'
+import { openSlotWarnings } from './left-open.ts'
 import { receiverWarnings } from './receivers.ts'
-import { disturbanceLines, failureLines, failureReport, verifiedOf } from './report.ts'
+import { changeWarnings, disturbanceLines, failureLines, failureReport, verifiedOf } from './report.ts'
 import { scopeOf, type VerifiedScope } from './scope.ts'
 import { isDisturbed } from './verdict.ts'
 
@@ -180,6 +181,7 @@ class Verification implements OperationVerification {
     await this.watchOtherShards()
     for (const { name, count } of this.others.evictions) this.doubt(`${name} has evicted ${counted(count, 'key')} meanwhile.`)
     for (const text of await receiverWarnings(compared.evidence, this.context)) this.doubt(text)
+    for (const text of [...changeWarnings(compared.evidence), ...(await openSlotWarnings(this.scope, this.context))]) this.doubt(text)
     if (compared.verdict.outcome === 'unsure') for (const text of disturbanceLines(compared.evidence)) this.doubt(text)
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return { ...verified, isComplete: verified.isComplete && !this.hasDoubts && this.arrived?.isComplete !== false, ...(this.arrived && { arrived: this.arrived }) }

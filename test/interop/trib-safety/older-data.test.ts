@@ -1,6 +1,8 @@
-import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { lockBackupFolder } from '../../../src-main/trib/backup/folder-lock.ts'
+import { freePorts } from '../../support/free-ports.ts'
 import { startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
@@ -69,6 +71,28 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     await server.call('set', 'later', 'value')
     const runs = [await cluster.trib('restore', cluster.address(0), folder), await cluster.trib('restore', cluster.address(0), join(await folderOf(server), 'appendonlydir')), await cluster.trib('restore', cluster.address(0), await folderOf(server))]
     expect(runs.map(({ code, stderr }) => [code, stderr])).toEqual([[1, expect.stringContaining('new.rdb and old.rdb have different values')], [1, expect.stringContaining('has newer writes')], [1, expect.stringContaining('has newer writes')]])
+    renameSync(join(await folderOf(server), 'appendonlydir'), join(await folderOf(server), 'aof-6379'))
+    expect(await cluster.trib('restore', cluster.address(0), await folderOf(server))).toMatchObject({ code: 1, stderr: expect.stringContaining('has newer writes') })
     expect(await sizesOf(...cluster.nodes)).toEqual([0, 0, 0])
+  })
+
+  it('does not call an import from a replica without a link verified', async () => {
+    const { cluster, server } = await withServer()
+    await fill(server, NAMES, 'old')
+    await server.call('config', 'set', 'replica-read-only', 'no')
+    await server.call('replicaof', '127.0.0.1', (await freePorts(1))[0]!)
+    const { code, stdout } = await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--copy', '--yes')
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/link is down.*Not fully verified/s)])
+  })
+
+  it('lets no two backups write into one folder', async () => {
+    const { cluster } = await withServer()
+    const backup = ['backup', cluster.address(0), join(cluster.journalFolder, 'backup')]
+    mkdirSync(backup[2]!)
+    const unlock = lockBackupFolder(backup[2]!)
+    expect(await cluster.trib(...backup)).toMatchObject({ code: 1, stderr: expect.stringContaining('is writing a backup') })
+    unlock()
+    expectSuccess(await cluster.trib(...backup))
+    expect(readdirSync(backup[2]!)).not.toContain('.lock')
   })
 })

@@ -4,7 +4,7 @@ import type { SampledKey } from '../../../src-main/trib/key-sample.ts'
 import { readingOf } from '../../../src-main/trib/verify/activity.ts'
 import { firstReading, withReading, type NodeActivity } from '../../../src-main/trib/verify/activity-log.ts'
 import type { NodeSnapshot, Snapshot } from '../../../src-main/trib/verify/snapshot.ts'
-import { judge, type Evidence } from '../../../src-main/trib/verify/verdict.ts'
+import { judge, unexplainedChanges, type Evidence } from '../../../src-main/trib/verify/verdict.ts'
 
 const NOW_MS = 1_000_000
 const SLOT = keySlot('b')
@@ -87,6 +87,18 @@ describe('a key of the sample', () => {
   ])('keeps its type and expiry unless clients write: %o', (change, outcome) => {
     const key = { ...KEY, endsAtMs: 2 * NOW_MS }
     expect([sampled(key, { ...key, ...change }), sampled(key, { ...key, ...change }, counted('cmdstat_set:calls=1'))]).toEqual([outcome, 'verified'])
+  })
+
+  const MANY = Array.from({ length: 40 }, (_, i) => ({ ...KEY, key: `{b}${i}` }))
+
+  it.each([[4, 'verified'], [5, 'unsure']])('is excused by other keys that were written and expired only if few are gone: %i', (count, outcome) => {
+    expect(outcomeOf({ before: { ...BEFORE, sample: MANY }, found: MANY.map((key, i) => (i < count ? GONE : key)), activity: counted('cmdstat_set:calls=900 expired_keys:900') })).toBe(outcome)
+  })
+
+  it('is compared although an atomic migration has written', () => {
+    const sample = MANY.map((key) => ({ ...key, endsAtMs: 9 * NOW_MS }))
+    const changedCount = (activity: NodeActivity[]): number => unexplainedChanges({ before: { ...BEFORE, sample }, after: BEFORE, found: MANY, activity, nowMs: NOW_MS }).length
+    expect([counted('cmdstat_set:calls=900 cmdstat_cluster|syncslots:calls=3', { isTarget: true }), counted('cmdstat_set:calls=900')].map(changedCount)).toEqual([40, 0])
   })
 
   it('is not excused outright if all of its type are gone', () => {

@@ -1,0 +1,17 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { ownMark } from '../../engine/ports/living-process.ts'
+import { takeLockFile } from '../../engine/ports/lock-file.ts'
+import { TribRefusal } from '../refusal.ts'
+
+/**
+ * Two backups into one folder would write to the same files.
+ * @returns a function that frees the lock
+ * @throws TribRefusal LOCKED
+ */
+export function lockBackupFolder(folder: string): () => void {
+  const path = join(folder, '.lock')
+  const holder = takeLockFile(path, ownMark())
+  if (holder !== undefined) throw new TribRefusal('LOCKED', [`[ERR] Process ${holder.pid} is writing a backup into ${folder}. Wait for it to end, or choose another folder.`])
+  return () => rmSync(path, { force: true })
+}
