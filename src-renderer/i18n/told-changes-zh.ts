@@ -47,6 +47,8 @@ const WAYS: readonly Rule[] = [
   [/^This user may not list function libraries.*$/, '此用户无权列出函数库，而原子迁移可能会替换其中一些。'],
   [/^(\S+) may leave arriving keys out of its AOF.*$/, (node) => `${node} 的 AOF 可能会漏掉迁入的键（aof-use-rdb-preamble no）。`],
   [/^The clock of (\S+) is (.+?) (ahead of|behind) that of (\S+)\.(?: Keys move.*)?$/, (target, time, way, source) => `${target} 的时钟比 ${source} ${way === 'behind' ? '慢' : '快'} ${time}。键将逐个迁移，以保留其剩余生存时间。`],
+  [/^The clock of (\S+) is (.+?) ahead of that of (\S+)\. As a master.*$/, (replica, time, primary) => `${replica} 的时钟比 ${primary} 快 ${time}。成为主节点后，它会让键提前过期。`],
+  [/^(\S+) has no masterauth, unlike (\S+)\. .*$/, (primary, replica) => `${primary} 没有设置 masterauth，而 ${replica} 设置了。之后它可能无法跟随该节点，分片将没有副本。`],
   [/^This user may not compare the clocks of (\S+) and (\S+) .*$/, (source, target) => `此用户无权比较 ${source} 和 ${target} 的时钟（TIME）。`],
   [/^(\d+) keys of the sample have another type or expiry, and .*?: (.*)\.$/, (count, names) => `样本中有 ${count} 个键的类型或过期时间变了，而服务器的计数不能说明是客户端所为：${names}。`],
   [/^Slots (\S+) are still open at (\S+)\. .*$/, (slots, node) => `槽 ${slots} 在 ${node} 上仍处于迁移状态。可用 slotscope trib fix 关闭。`],

@@ -63,7 +63,10 @@ describe('how slots will go', () => {
 
   it('may be as a whole, and then no key is too big', async () => {
     first.next(/^MEMORY USAGE/, 400_000_000, Infinity)
-    for (const { commands } of [first, second]) commands.add('cluster|migrateslots')
+    for (const node of [first, second]) {
+      node.commands.add('cluster|migrateslots')
+      node.next(/^TIME/, ['1000', '0'], Infinity)
+    }
     const { lines, plan } = await plannedBy(cluster, `${RESHARD} --move-big-keys`)
     expect(lines).toContain('    127.0.0.1:7001 -> 127.0.0.1:7002: 2 slots as a whole, by CLUSTER MIGRATESLOTS')
     expect(plan.steps.map((step) => step.do)).toEqual(['move-slots'])

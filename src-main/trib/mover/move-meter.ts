@@ -85,10 +85,10 @@ export class MoveMeter {
     await this.memoryGuard?.admit(keys, (await measure?.()) ?? [], receiver)
   }
 
-  /** Cuts a batch into as many as the memory guard wants. Each is cut only when the one before has been sent. */
+  /** Cuts a batch into as many as the memory guard and the throttle want. Each is cut only when the one before has been sent. */
   *portions<T>(keys: readonly T[]): Generator<readonly T[]> {
     for (let at = 0, count; at < keys.length; at += count) {
-      count = this.memoryGuard?.mostKeysAtOnce ?? keys.length
+      count = Math.min(this.memoryGuard?.mostKeysAtOnce ?? keys.length, Math.ceil(this.mostKeysPerSecond ?? Infinity))
       yield keys.slice(at, at + count)
     }
   }

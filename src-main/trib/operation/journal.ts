@@ -1,4 +1,4 @@
-import { closeSync, fdatasyncSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs'
+import { closeSync, fdatasyncSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { syncFolder } from '../../engine/ports/sync-folder.ts'
@@ -39,13 +39,13 @@ export class Journal {
     const state = findJournal(folder, operationId)
     const fd = openSync(path, 'a')
     // A line cut short by the crash must not swallow the next one.
-    writeSync(fd, '\n')
+    writeFileSync(fd, '\n')
     return { journal: new Journal(operationId, path, fd), state }
   }
 
   append(record: JournalHeader | JournalRecord): void {
     const dated = record.record === 'end' ? { ...record, at: new Date().toISOString() } : record
-    writeSync(this.fd, `${JSON.stringify(dated)}\n`)
+    writeFileSync(this.fd, `${JSON.stringify(dated)}\n`)
     fdatasyncSync(this.fd)
   }
 

@@ -20,6 +20,15 @@ export async function presentPrimary(nodeId: string, context: Nodes, takeoverMs 
   }
 }
 
+/**
+ * Whether a primary of the plan has become a replica of another one, as it does when it gives away its last slot. That is no failover.
+ * @throws as `presentPrimary` does
+ */
+export async function hasJoinedOtherShard(nodeId: string, context: Nodes): Promise<boolean> {
+  const presentId = await presentPrimary(nodeId, context)
+  return presentId !== nodeId && context.nodes.primaryIds.includes(presentId)
+}
+
 async function primaryOf(nodeId: string, { nodes }: Nodes): Promise<string> {
   const { myself } = await (await nodes.get(nodeId)).view()
   return (myself.role === 'replica' ? myself.primaryId : undefined) ?? nodeId

@@ -28,6 +28,7 @@ import { NodePool } from './node-pool.ts'
 import { lockNodes } from './node-locks.ts'
 import { OperationLog } from './operation-log.ts'
 import type { OperationContext, RestartNode } from './operation-context.ts'
+import { hasJoinedOtherShard } from './present-primary.ts'
 import { closeAtReplicas, settle, settleEpochs } from './settle.ts'
 
 /** What every operation needs to run. */
@@ -176,11 +177,13 @@ async function noting<T>(folder: string, operationId: string, check: () => Promi
   }
 }
 
-/** A rollback that has failed can be given up, if it has undone nothing but moves and has left no slot open. */
-async function refuseHalfUndone({ header: { plan, operationId }, undone }: JournalState, { nodes }: OperationContext): Promise<void> {
+/** A rollback that has failed can be given up, if it has undone nothing but moves, has left no slot open, and all targets are still primaries. */
+async function refuseHalfUndone({ header: { plan, operationId }, undone }: JournalState, context: OperationContext): Promise<void> {
+  const { nodes } = context
   const views = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
   const isOpen = views.some(({ myself }) => myself.migrating.length + myself.importing.length > 0)
   if (isOpen || [...undone].some((index) => plan.steps[index]!.do !== 'move-slots')) throw beingRolledBack(operationId)
+  for (const step of plan.steps) if (step.do === 'move-slots' && (await hasJoinedOtherShard(step.targetId, context))) throw beingRolledBack(operationId)
 }
 
 function beingRolledBack(operationId: string): TribRefusal {

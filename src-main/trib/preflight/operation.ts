@@ -4,7 +4,7 @@ import { whyAskedForKeys } from '../mover/move-way.ts'
 import { waitForTrim, type Waiting } from '../node-keys.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { presentPrimary } from '../operation/present-primary.ts'
+import { hasJoinedOtherShard, presentPrimary } from '../operation/present-primary.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
@@ -77,7 +77,7 @@ async function moveOn({ sourceId, targetId, ranges }: MoveSlotsStep, context: Op
 }
 
 async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly number[], context: OperationContext): Promise<Ends | undefined> {
-  if (touched.length === 0) return undefined
+  if (touched.length === 0 || (await hasJoinedOtherShard(targetId, context))) return undefined
   const [presentSource, presentTarget] = [await presentPrimary(sourceId, context), await presentPrimary(targetId, context)]
   // A source that gave away its last slot is a replica of the target, and has all its keys already. It gives them up first.
   const [source, target] = await context.nodes.all([presentTarget, presentSource === presentTarget ? sourceId : presentSource])

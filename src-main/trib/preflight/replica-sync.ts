@@ -9,7 +9,7 @@ import { TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
-import { divergenceOf, lackOfRoom } from './successor.ts'
+import { clockAhead, divergenceOf, lackOfRoom } from './successor.ts'
 
 const POLL_MS = 100
 /** For a full sync that is under way. */
@@ -57,7 +57,7 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
-  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), await lackOfRoom(replica, primary)]
+  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal

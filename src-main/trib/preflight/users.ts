@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import type { ClusterView } from '../cluster-view.ts'
+import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
@@ -26,11 +27,18 @@ export async function preflightUsers({ steps, nodes }: OperationPlan, view: Clus
       // In place of a primary that is gone, any other shows which users the cluster has.
       const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId) ?? view.loaded.find(({ myself }) => myself.slotRanges.length > 0)?.node] : []
       if (replica !== undefined && primary !== undefined) warnings.push(...(await differentUsers(primary, [replica])))
+      if (step.do === 'failover' && replica !== undefined) warnings.push(...(await lackOfLogin(members.get(step.primaryId), replica)))
     }
     return warnings
   } finally {
     for (const node of newcomers) node.close()
   }
+}
+
+/** A node that has always been a primary never needed to log in at another. */
+async function lackOfLogin(primary: TribNode | undefined, successor: TribNode): Promise<string[]> {
+  if (primary === undefined || ((await settingOf(successor, 'masterauth')) ?? '') === '' || (await settingOf(primary, 'masterauth')) !== '') return []
+  return [`${primary.name} has no masterauth, unlike ${successor.name}. It may be unable to follow that node afterwards, which leaves the shard without a replica.`]
 }
 
 /** A warning for each node whose users are not those of `model`. None where this user may not list them. @throws ConnectFailure */

@@ -9,7 +9,7 @@ import { failAfterSplits, type SplitKeys } from '../mover/split-keys.ts'
 import { turnRound } from '../mover/turn-round.ts'
 import { waitUntilReady } from '../mover/wait-until-ready.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
-import { presentPrimary } from '../operation/present-primary.ts'
+import { hasJoinedOtherShard, presentPrimary } from '../operation/present-primary.ts'
 import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
@@ -49,7 +49,7 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
    */
   async settle(step, context) {
     const touched = slotsOf(context.touched)
-    if (touched.length === 0) return false
+    if (touched.length === 0 || (await hasJoinedOtherShard(step.targetId, context))) return false
     const ends = await presentEnds(step, context)
     if (ends.sourceId === ends.targetId || (await statesOf(touched, ends, context)).open.length === 0) return false
     await failAfterSplits(await clearMoves(step, ends, context), async () => void (await endMoves(touched, ends, context)))
@@ -61,6 +61,8 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     const touched = slotsOf(context.touched)
     if (touched.length === 0) return
     const present = await presentEnds(step, context)
+    // An earlier rollback has taken its last slot.
+    if (await hasJoinedOtherShard(step.targetId, context)) return doubtSlotsElsewhere(touched, { sourceId: present.sourceId, targetId: step.targetId }, context)
     // If the source has become a replica of the target, it is made a primary again below.
     const ends = present.sourceId === present.targetId ? { sourceId: step.sourceId, targetId: present.targetId } : present
     await failAfterSplits(await clearMoves(step, ends, context), () => moveBack(touched, ends, context))

@@ -29,3 +29,10 @@ it.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT)).each([[
   expect([code, stdout + stderr, await sizesOf(source, target)]).toEqual([0, expect.stringContaining(`${words} that of`), [0, NAMES.length]])
   for (const name of NAMES) expect(await target.call('ttl', name)).toSatisfy((ttl: number) => ttl > 200 && ttl <= 300)
 })
+
+it.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('a replica whose clock is ahead does not take over', async () => {
+  const { cluster } = await threePrimaries('redis-8.8', 0, ['--repl-diskless-sync-delay', '0'])
+  const replica = await startWithClock('+400s')
+  expectSuccess(await cluster.trib('add-node', `127.0.0.1:${replica.port}`, cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+  expect(await cluster.trib('failover', `127.0.0.1:${replica.port}`, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('expire early') })
+})

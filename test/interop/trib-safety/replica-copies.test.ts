@@ -82,6 +82,12 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a replica without a link', ()
   })
 })
 
+it.skipIf(isKindMissing('redis-7.4', WHAT))('a failover warns if the primary could not log in at its successor', async () => {
+  const { cluster, replica } = await withReplicas('redis-7.4')
+  await replica.call('config', 'set', 'masterauth', 'secret')
+  expect((await cluster.trib('failover', cluster.address(3), '--dry-run')).stdout).toContain(`${cluster.address(0)} has no masterauth`)
+})
+
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('a restart', () => {
   it('takes its request back when the primary of that node is lost', async () => {
     const { cluster } = await withReplicas('redis-7.4', [0, 1, 2])

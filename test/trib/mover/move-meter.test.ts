@@ -10,6 +10,10 @@ function start(keysPerSecond?: number): { readonly meter: MoveMeter; readonly ev
   return { meter: new MoveMeter((event) => events.push(event), { keysPerSecond }), events }
 }
 
+it('sends no more keys at once than a throttle allows in a second', () => {
+  expect([...start(2).meter.portions([1, 2, 3, 4, 5])]).toEqual([[1, 2], [3, 4], [5]])
+})
+
 describe('the progress of a move', () => {
   it('counts what several pairs do, against all that was foreseen', () => {
     const { meter } = start()
