@@ -40,7 +40,7 @@ export class RestoreSurvey {
       if (file.database === 'snapshot') choices.onEvent({ kind: 'step', text: `Checking ${file.name}` })
       for await (const { database, keys } of batchesOf(choices.folder, file)) {
         readCount += keys.length
-        if (file.database === 'snapshot' && files.length > 1) overlap.add(file.name, { database, keys })
+        if (file.database === 'snapshot' && files.length > 1) overlap.add({ database, keys })
         if (!databases.has(database)) await refuseMissingDatabase(owners, database)
         databases.add(database)
         const living = livingKeys(keys, choices)
@@ -49,6 +49,7 @@ export class RestoreSurvey {
       }
       if (readCount < (file.keyCount ?? 0)) throw notWhole(choices.folder, `${file.name} has ${readCount} of its ${file.keyCount} keys`)
     }
+    await overlap.refuseDifferences(choices.folder, files)
     return survey
   }
 

@@ -163,16 +163,10 @@ export class KeyMover {
 
   /** Equal values may be replaced without loss, different ones only if the user asked for that. */
   private async replaceBusy(keys: readonly Bytes[]): Promise<void> {
-    const { source, target, owner } = this.ends
-    const { onEvent, settings } = this.context
+    const { owner } = this.ends
+    const { onEvent, settings, asideFolder } = this.context
     onEvent({ kind: 'note', text: '*** Target key exists' })
-    let left = keys
-    if (!settings.replace) {
-      onEvent({ kind: 'note', text: '*** Checking key values on both nodes...' })
-      const { same, different } = await compareBusyKeys(source, target, keys)
-      if (different.length > 0) throw this.busy(different)
-      if (owner === 'target') left = await this.dropSame(keys, same)
-    } else await this.keepOverwritten(keys)
+    const left = settings.replace && asideFolder === undefined && owner === 'source' ? keys : await this.clearWay(keys)
     if (left.length === 0) return
     onEvent({ kind: 'note', text: '*** Replacing target keys...' })
     // If clients write at the target, they may have created a key there since we compared.
@@ -181,12 +175,20 @@ export class KeyMover {
     if (error !== undefined) throw this.failed(error)
   }
 
-  private async keepOverwritten(keys: readonly Bytes[]): Promise<void> {
-    const { asideFolder, onEvent } = this.context
-    if (asideFolder === undefined) return
-    const { different } = await compareBusyKeys(this.ends.source, this.ends.target, keys)
-    const kept = await keepAside(this.ends.target, different, asideFolder)
+  /** Compares the keys, and saves what is about to be overwritten. @returns the keys that still have to move */
+  private async clearWay(keys: readonly Bytes[]): Promise<readonly Bytes[]> {
+    const { source, target, owner } = this.ends
+    const { onEvent, settings, asideFolder } = this.context
+    if (!settings.replace) onEvent({ kind: 'note', text: '*** Checking key values on both nodes...' })
+    const { same, different } = await compareBusyKeys(source, target, keys)
+    if (different.length > 0 && !settings.replace) throw this.busy(different)
+    // Equal values may differ in their expiry, and the owner's counts.
+    const left = owner === 'target' ? await this.dropSame(keys, same) : keys
+    if (!settings.replace || asideFolder === undefined) return left
+    const overwritten = new Set(owner === 'target' ? [...same, ...different] : different)
+    const kept = await keepAside(target, left.filter((key) => overwritten.has(key)), asideFolder)
     if (kept.length > 0) onEvent({ kind: 'note', text: `*** The target's values of ${counted(kept.length, 'key')} are saved in ${asideFolder}` })
+    return left
   }
 
   /**

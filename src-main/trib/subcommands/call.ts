@@ -1,6 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import { bytesFromText, textFromBytes } from '../../engine/text.ts'
+import { formatAddress } from '../../explorer/address.ts'
+import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { loadCluster } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
@@ -22,10 +24,12 @@ export async function callEverywhere(request: CallRequest): Promise<readonly { r
   const view = await loadCluster(request.seed, request)
   try {
     onEvent({ kind: 'step', text: `Calling ${command.join(' ')}` })
-    const asked = view.loaded.filter(({ myself }) => only === undefined || (myself.role === 'replica') === (only === 'replicas'))
+    const isAsked = ({ role }: ClusterNodeLine): boolean => only === undefined || (role === 'replica') === (only === 'replicas')
+    const asked = view.loaded.filter(({ myself }) => isAsked(myself))
     const args = command.map(bytesFromText)
     const replies = await Promise.all(asked.map(({ node }) => node.send(args)))
     for (const [i, reply] of replies.entries()) onEvent({ kind: 'note', text: `${asked[i]!.node.name}: ${replyText(reply)}` })
+    for (const { line } of view.missing) if (isAsked(line)) onEvent({ kind: 'warning', text: `${formatAddress(line.address)} cannot be reached, and did not get the command.` })
     return asked.map(({ node }, i) => ({ address: node.name, reply: replies[i]! }))
   } catch (error) {
     throw asRefusal(error)

@@ -2,6 +2,7 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { loadCluster } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
+import { serverWords } from '../server-words.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
 
 export interface SetTimeoutRequest extends TribAccess {
@@ -25,10 +26,11 @@ export async function setNodeTimeout(request: SetTimeoutRequest): Promise<{ read
     let errorCount = view.missing.length
     for (const { line } of view.missing) onEvent({ kind: 'note', text: `ERR setting node-timeout for ${line.address.host}:${line.address.port}: not reachable` })
     for (const { node } of view.loaded) {
-      const [set] = await node.sendAll([['CONFIG', 'SET', 'cluster-node-timeout', String(timeoutMs)], ['CONFIG', 'REWRITE']])
+      const [set, rewrite] = await node.sendAll([['CONFIG', 'SET', 'cluster-node-timeout', String(timeoutMs)], ['CONFIG', 'REWRITE']])
       if (set!.type === 'error') errorCount++
-      // A node that was started without a file can't rewrite it. Its timeout is set all the same.
       onEvent({ kind: 'note', text: set!.type === 'error' ? `ERR setting node-timeout for ${node.name}: ${set!.message}` : `*** New timeout set for ${node.name}` })
+      // A node that was started without a file can't rewrite it. Its timeout is set all the same.
+      if (set!.type !== 'error' && rewrite!.type === 'error' && !rewrite!.message.includes('without a config file')) onEvent({ kind: 'warning', text: `${node.name} has not saved it, and will lose it at a restart: ${serverWords(rewrite!.message)}` })
     }
     const okCount = view.loaded.length + view.missing.length - errorCount
     onEvent({ kind: 'step', text: `New node timeout set. ${okCount} OK, ${errorCount} ERR.` })

@@ -76,6 +76,19 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     expect(await sizesOf(...cluster.nodes)).toEqual([0, 0, 0])
   })
 
+  it('refuses two large snapshots that differ in one key', async () => {
+    const { cluster, server } = await withServer()
+    const folder = join(cluster.journalFolder, 'snapshots')
+    mkdirSync(folder)
+    await server.call('debug', 'populate', 100_000)
+    for (const value of ['monday', 'tuesday']) {
+      await server.call('set', 'changed', value)
+      await server.call('save')
+      copyFileSync(join(await folderOf(server), 'dump.rdb'), join(folder, `${value}.rdb`))
+    }
+    expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({ code: 1, stderr: expect.stringContaining('have different values of changed') })
+  })
+
   it('does not call an import from a replica without a link verified', async () => {
     const { cluster, server } = await withServer()
     await fill(server, NAMES, 'old')

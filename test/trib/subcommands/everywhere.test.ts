@@ -49,6 +49,10 @@ describe('trib check', () => {
 })
 
 describe('trib set-timeout', () => {
+  beforeEach(() => {
+    for (const node of cluster.nodes) node.next(/^CONFIG REWRITE/, new Error('ERR The server is running without a config file'), Infinity)
+  })
+
   it('sets it at every node', async () => {
     const { exitCode, lines } = await trib(cluster, `set-timeout ${SEED} 100`)
     expect([exitCode, lines]).toEqual([0, ['>>> Reconfiguring node timeout in every cluster node...', ...[7001, 7002, 7003, 7004].map((port) => `*** New timeout set for 127.0.0.1:${port}`), '>>> New node timeout set. 4 OK, 0 ERR.']])

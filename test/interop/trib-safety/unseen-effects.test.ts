@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { leaveStrays, sizesOf, threePrimaries } from './filled-cluster.ts'
+import { expectSuccess } from './move-lab.ts'
+
+describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what no count of keys shows', () => {
+  it('fix --replace keeps the expiry of the owner where a stray copy has the same value', async () => {
+    const { cluster, source: owner, target: other } = await threePrimaries('redis-7.4', 0, ['--enable-debug-command', 'no'])
+    await leaveStrays(other, cluster.ids[0]!, ['{b}differs'])
+    await other.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
+    await other.callAsking('set', '{b}same', 'value', 'ex', '100')
+    await other.call('cluster', 'setslot', 3300, 'stable')
+    await owner.call('mset', '{b}same', 'value', '{b}differs', 'own')
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--search-multiple-owners', '--replace', '--yes'))
+    expect([await owner.call('ttl', '{b}same'), await sizesOf(owner, other)]).toEqual([-1, [2, 0]])
+    expect(await owner.call('get', '{b}differs')).not.toBe('own')
+  })
+
+  it('call names a node that it could not reach', async () => {
+    const { cluster, target } = await threePrimaries('redis-7.4')
+    await target.crash()
+    expect((await cluster.trib('call', cluster.address(0), 'ping')).stdout).toContain(`${cluster.address(1)} cannot be reached`)
+  })
+
+  it('set-timeout names a node that could not save it', async () => {
+    const { cluster, target } = await threePrimaries('redis-7.4')
+    await target.call('acl', 'setuser', 'default', '-config|rewrite')
+    expect((await cluster.trib('set-timeout', cluster.address(0), '5000')).stdout.match(/\S+(?= has not saved it)/g)).toEqual([cluster.address(1)])
+  })
+})
