@@ -117,7 +117,7 @@ export class TribRuns {
     const last = this.runs.at(-1)
     if (this.draw.operation.name === 'fix') return last?.finished.code === 0 && last.argv[0] === 'fix'
     // A process that is killed after its last word in the journal has done its work.
-    return isRolledBack || (last?.finished.code === 0 && last.argv[0] !== 'fix') || (this.draw.operation.name === 'failover' && this.ownJournals().some(({ outcome }) => outcome === 'done'))
+    return isRolledBack || (last?.finished.code === 0 && last.argv[0] !== 'fix') || this.isDoneForGood()
   }
 
   /** No operator can help that: what can't be taken back is finished, and what can't be finished is taken back. */
@@ -158,8 +158,9 @@ export class TribRuns {
     return listAllJournals({ journalFolder: this.journalFolder }).find(({ outcome }) => outcome === undefined)?.header.operationId
   }
 
-  private ownJournals(): ReturnType<typeof listAllJournals> {
-    return listAllJournals({ journalFolder: this.journalFolder }).filter(({ header }) => header.operationId.startsWith(this.draw.operation.name))
+  /** For operations that cannot be run a second time. */
+  private isDoneForGood(): boolean {
+    return listAllJournals({ journalFolder: this.journalFolder }).some(({ header, outcome }) => outcome === 'done' && ['failover', 'del-node', 'shrink'].includes(header.plan.kind))
   }
 
   private async run(argv: readonly string[], interruption: Interruption | undefined): Promise<TribRun> {
