@@ -158,7 +158,7 @@ describe('the preview', () => {
     write(join(folder, 'keys-x.jsonl'), [{ key: 'a', dump: 'x', ttlMs: 0 }, { key: 'b', dump: 'x', ttlMs: 5, endsAtMs: 5 }].map(storedLine).join('\n'))
     expect(await preview({ kind: 'restore', folder })).toMatchObject({
       preview: { keyCount: 1, steps: [{ words: `restore the keys in ${folder}` }] },
-      plan: { kind: 'restore', steps: [{ do: 'restore-keys', folder, replace: false, renewsTtl: false, isPartial: false, keyCount: 2 }] },
+      plan: { kind: 'restore', steps: [{ do: 'restore-keys', folder, replace: false, renewsTtl: false, isPartial: false, keyCount: 2, writtenAtMs: expect.any(Number) as number }] },
     })
   })
 

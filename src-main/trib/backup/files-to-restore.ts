@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -30,6 +30,11 @@ export function filesToRestore({ folder, isPartial, replace }: RestoreChoices, o
   if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`])
   if (unfinished.length > 0) onEvent({ kind: 'warning', text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.` })
   return own.length > 0 ? wholeBackup(folder, finished) : finished
+}
+
+/** When the newest of the files was written, in Unix milliseconds. */
+export function lastWrittenAtMs(folder: string, files: readonly KeyFile[]): number {
+  return Math.floor(Math.max(...files.map(({ name }) => statSync(join(folder, name)).mtimeMs)))
 }
 
 /** Adds to each file how many keys it must have. @throws TribRefusal if one is missing */

@@ -11,10 +11,19 @@ const VALUE_BITS = 20n
 const NAME_BITS = 44
 /** Far more than chance would give. */
 const MOST_SUSPECTS = 1_000_000
+/** Before Redis 7.0, a replica computes expiry times by its own clock. */
+const EXPIRY_TOLERANCE_MS = 2000
 
-/** Notices RDB files that have different values of one key, of which a restore could keep either. It needs eight bytes for each key. */
+interface Found {
+  readonly fileName: string
+  readonly checksum: string
+  /** 0 for no expiry. */
+  readonly endsAtMs: number
+}
+
+/** Notices RDB files that have different values or expiries of one key, of which a restore could keep either. It needs eight bytes for each key. */
 export class SnapshotOverlap {
-  /** A hash of the key's name, then one of its value. */
+  /** A hash of the key's name, then one of its value and expiry. */
   private hashes = new BigUint64Array(1024)
   private count = 0
 
@@ -24,19 +33,20 @@ export class SnapshotOverlap {
       grown.set(this.hashes)
       this.hashes = grown
     }
-    for (const { key, dump } of keys) this.hashes[this.count++] = (nameHash(database, key) << VALUE_BITS) | BigInt.asUintN(Number(VALUE_BITS), BigInt(crc32(checksumOf(dump))))
+    for (const one of keys) this.hashes[this.count++] = (nameHash(database, one.key) << VALUE_BITS) | valueHash(one)
   }
 
   /** Call it after the last keys. Two names may have one hash, so the files are read again if there are suspects. @throws TribRefusal */
   async refuseDifferences(folder: string, files: readonly KeyFile[]): Promise<void> {
     const suspects = this.suspects()
     if (suspects.size === 0) return
-    const seen = new Map<string, { readonly name: string; readonly checksum: string }>()
+    const seen = new Map<string, Found>()
     for (const file of files) {
       for await (const { database, keys } of batchesOf(folder, file)) {
-        for (const { key, dump } of keys.filter((one) => suspects.has(nameHash(database, one.key)))) {
-          const earlier = seen.get(`${database} ${key}`) ?? { name: file.name, checksum: checksumOf(dump) }
-          if (earlier.checksum !== checksumOf(dump)) throw differentValues(earlier.name, file.name, key)
+        for (const { key, dump, endsAtMs = 0 } of keys.filter((one) => suspects.has(nameHash(database, one.key)))) {
+          const found = { fileName: file.name, checksum: checksumOf(dump), endsAtMs }
+          const earlier = seen.get(`${database} ${key}`) ?? found
+          refuseDifferent(key, earlier, found)
           seen.set(`${database} ${key}`, earlier)
         }
       }
@@ -61,6 +71,15 @@ function checksumOf(dump: StoredKey['dump']): string {
   return dump.slice(-CHECKSUM_BYTES)
 }
 
-function differentValues(oneFile: string, otherFile: string, key: StoredKey['key']): TribRefusal {
-  return new TribRefusal('BAD_ARGUMENT', [`[ERR] ${oneFile} and ${otherFile} have different values of ${keyText(key)}. Nothing was restored.`, '      Keep one snapshot of each server in the folder, or restore them from two folders, the newer one first.'])
+function valueHash({ dump, endsAtMs = 0 }: StoredKey): bigint {
+  return BigInt.asUintN(Number(VALUE_BITS), BigInt(crc32(`${checksumOf(dump)} ${endsAtMs}`)))
+}
+
+function refuseDifferent(key: StoredKey['key'], one: Found, other: Found): void {
+  const hasSameValue = one.checksum === other.checksum
+  if (hasSameValue && Math.abs(one.endsAtMs - other.endsAtMs) <= EXPIRY_TOLERANCE_MS) return
+  throw new TribRefusal('BAD_ARGUMENT', [
+    `[ERR] ${one.fileName} and ${other.fileName} have different ${hasSameValue ? 'expiries' : 'values'} of ${keyText(key)}. Nothing was restored.`,
+    '      Keep one snapshot of each server in the folder, or restore them from two folders, the newer one first.',
+  ])
 }

@@ -215,6 +215,8 @@ export interface RestoreKeysStep {
   readonly isPartial: boolean
   /** How many keys the files had when the plan was made, expired ones included. */
   readonly keyCount: number
+  /** When the newest of them had been written, in Unix milliseconds. Older plans lack it. */
+  readonly writtenAtMs?: number | undefined
 }
 
 export interface FailoverStep {

@@ -1,5 +1,5 @@
 import type { KeyFile } from '../backup/backup-folder.ts'
-import { filesToRestore } from '../backup/files-to-restore.ts'
+import { filesToRestore, lastWrittenAtMs } from '../backup/files-to-restore.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
 import { librariesToRestore } from '../backup/library-file.ts'
@@ -8,7 +8,6 @@ import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
-import { counted } from '../transcript/counted.ts'
 import { keysOfFiles } from '../verify/coming-keys.ts'
 
 /** Writes the keys of a backup to the owners of their slots. If it is repeated, it begins again with the first key. */
@@ -35,8 +34,9 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
 }
 
 /** A later backup may have taken its place in the folder since the restore was planned. */
-function refuseOtherBackup({ folder, keyCount }: RestoreKeysStep, files: readonly KeyFile[]): void {
+function refuseOtherBackup({ folder, keyCount, writtenAtMs }: RestoreKeysStep, files: readonly KeyFile[]): void {
   const presentCount = files.reduce((sum, file) => sum + (file.keyCount ?? NaN), 0)
-  if (Number.isNaN(presentCount) || presentCount === keyCount) return
-  throw new TribRefusal('BAD_PLAN', [`[ERR] The backup in ${folder} has ${counted(presentCount, 'key')}, and had ${keyCount} when this restore was planned. It is another one by now.`])
+  const hasSameCount = Number.isNaN(presentCount) || presentCount === keyCount
+  if (hasSameCount && (writtenAtMs === undefined || writtenAtMs === lastWrittenAtMs(folder, files))) return
+  throw new TribRefusal('BAD_PLAN', [`[ERR] The backup in ${folder} has changed since this restore was planned. Roll this restore back, which deletes nothing, and start a new one.`])
 }

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { filesToRestore } from '../backup/files-to-restore.ts'
+import { filesToRestore, lastWrittenAtMs } from '../backup/files-to-restore.ts'
 import { expiredWords } from '../backup/key-files.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
 import { librariesToRestore } from '../backup/library-file.ts'
@@ -30,6 +30,7 @@ export interface RestoreRequest extends ChangeRequest {
 export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
   const { replace = false, renewsTtl = false, isPartial = false, onEvent } = request
   const files = filesToRestore(request, onEvent)
+  const writtenAtMs = lastWrittenAtMs(request.folder, files)
   return withLoadedCluster(request, async (view) => {
     const { findings } = reportCheck(view, request)
     if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
@@ -38,7 +39,7 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
     announce(survey, request)
     const replacedLibraries = await announceLibraries(await librariesToRestore(request.folder, files, onEvent), view, { replace, onEvent })
     // The operation may be resumed from another working folder.
-    const step: RestoreKeysStep = { do: 'restore-keys', folder: resolve(request.folder), replace, renewsTtl, isPartial, keyCount: survey.keyCount + survey.endedCount }
+    const step: RestoreKeysStep = { do: 'restore-keys', folder: resolve(request.folder), replace, renewsTtl, isPartial, keyCount: survey.keyCount + survey.endedCount, writtenAtMs }
     const question = replace ? questionOf(survey.presentCount, replacedLibraries) : undefined
     return carryOut(view, { kind: 'restore', steps: [step], question, dryRunWords: dryRunWords(survey, replace) }, request)
   })

@@ -89,6 +89,18 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({ code: 1, stderr: expect.stringContaining('have different values of changed') })
   })
 
+  it('refuses two snapshots that differ in an expiry', async () => {
+    const { cluster, server } = await withServer()
+    const folder = join(cluster.journalFolder, 'snapshots')
+    mkdirSync(folder)
+    for (const [name, ...expiry] of [['monday', 'ex', 600], ['tuesday']]) {
+      await server.call('set', 'kept', 'value', ...expiry)
+      await server.call('save')
+      copyFileSync(join(await folderOf(server), 'dump.rdb'), join(folder, `${name}.rdb`))
+    }
+    expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({ code: 1, stderr: expect.stringContaining('have different expiries of kept') })
+  })
+
   it('does not call an import from a replica without a link verified', async () => {
     const { cluster, server } = await withServer()
     await fill(server, NAMES, 'old')

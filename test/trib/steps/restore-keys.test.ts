@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { readStoredLine, storedLine } from '../../../src-main/trib/backup/stored-key.ts'
@@ -43,6 +43,15 @@ describe('the keys of a backup', () => {
     keys.set(KEY, 'newer')
     await expect(performStep(step, cluster.context({ asideFolder: join(step.folder, 'keys-a.jsonl', 'op') }))).rejects.toThrow('ENOTDIR')
     expect(keys.get(KEY)).toBe('newer')
+  })
+
+  it('are not taken from a backup that has replaced the planned one', async () => {
+    const planned = { ...step, writtenAtMs: 1_000_000 }
+    await expect(performStep(planned, cluster.context())).rejects.toThrow('has changed since this restore was planned')
+    expect(keys.size).toBe(0)
+    utimesSync(join(step.folder, 'keys-a.jsonl'), 1000, 1000)
+    await performStep(planned, cluster.context())
+    expect(keys.get(KEY)).toBe('backed up')
   })
 
   it('are not written after the user has stopped it', async () => {
