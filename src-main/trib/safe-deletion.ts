@@ -111,13 +111,15 @@ export async function flushEmptyNode(node: TribNode, onEvent: TribListener): Pro
 
 /**
  * The keys of this list that a node has, even if it is only importing their slot.
- * @throws ConnectFailure
+ * @throws TribRefusal if this user may not ask; ConnectFailure
  */
 export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
   const there: Bytes[] = []
   for (let at = 0; at < keys.length; at += BATCH) {
     const some = keys.slice(at, at + BATCH)
     const replies = await holder.sendAll(some.flatMap((key) => [['ASKING'], ['EXISTS', key]]), PATIENT_MS)
+    const isForbidden = replies.some((reply) => reply.type === 'error' && /^NOPERM .*'exists'/.test(reply.message))
+    if (isForbidden) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${holder.name} does not say which keys it has: this user may not run EXISTS`])
     there.push(...some.filter((_, i) => isOne(replies[2 * i + 1])))
   }
   return there

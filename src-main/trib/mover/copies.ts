@@ -136,11 +136,15 @@ class LeftCopies {
     return different.filter((key) => handedOver.has(keySlot(key)) || (isSuccessor && !onlyCopied.has(keySlot(key))))
   }
 
-  /** Whether the owner is the process that the keys came from, the same node after a restart, or a replica that took its place. */
+  /**
+   * Whether the owner is the process that the keys came from, the same node after a restart, or a replica that took its place. A node that
+   * has failed over and back is its own successor: as a replica, Redis forgets which slots it had opened.
+   */
   private async ownerNow(): Promise<'same' | 'restarted' | 'successor'> {
-    const { runId } = await serverFacts(this.owner)
-    if (runId !== undefined && runId === this.context.copied?.ownerRun) return 'same'
-    const { myself } = await this.owner.view()
+    const { ownerRun, ownerEpoch } = this.context.copied ?? {}
+    const [{ runId }, { myself }] = await Promise.all([serverFacts(this.owner), this.owner.view()])
+    if (ownerEpoch !== undefined && ownerEpoch !== String(myself.configEpoch)) return 'successor'
+    if (runId !== undefined && runId === ownerRun) return 'same'
     return this.context.nodes.planOf(myself.nodeId).role === 'replica' ? 'successor' : 'restarted'
   }
 

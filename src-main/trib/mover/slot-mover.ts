@@ -62,6 +62,7 @@ export class SlotMover {
   private readonly chunkSize = new ChunkSize()
   private isTargetTried = false
   private readonly sourceRun: string | undefined
+  private sourceEpoch: string | undefined
   /** Slots that were partly moved before this began. */
   private halfMoved = new Set<number>()
   /** Slots of which the target may have copies that nobody can see. */
@@ -110,8 +111,8 @@ export class SlotMover {
   private async clearUp(): Promise<void> {
     const { targetId } = this.move
     const [ranges, unanswered] = [[...this.copied], [...this.unanswered]].map((slots) => rangesOf(slots.sort((a, b) => a - b))) as [SlotRange[], SlotRange[]]
-    if (unanswered.length > 0) this.context.touch([...this.copied], { copiesAt: targetId, ownerRun: this.sourceRun, unanswered })
-    await clearUp(this.move, { ...this.context, copied: { nodeId: targetId, ranges, ownerRun: this.sourceRun, unanswered } })
+    if (unanswered.length > 0) this.context.touch([...this.copied], { copiesAt: targetId, ownerRun: this.sourceRun, ownerEpoch: this.sourceEpoch, unanswered })
+    await clearUp(this.move, { ...this.context, copied: { nodeId: targetId, ranges, ownerRun: this.sourceRun, ownerEpoch: this.sourceEpoch, unanswered } })
   }
 
   private async moveAll(): Promise<void> {
@@ -159,7 +160,9 @@ export class SlotMover {
    * them for copies later.
    */
   private async findHalfMoved(): Promise<void> {
-    this.halfMoved = new Set((await this.source.view()).myself.migrating.map(({ slot }) => slot))
+    const { myself } = await this.source.view()
+    this.halfMoved = new Set(myself.migrating.map(({ slot }) => slot))
+    this.sourceEpoch = String(myself.configEpoch)
   }
 
   /**
@@ -170,7 +173,7 @@ export class SlotMover {
     const counts = await countKeys(this.target, slots)
     for (const [i, slot] of slots.entries()) if (counts[i]! > 0) this.halfMoved.add(slot)
     this.copied = slots.filter((slot) => !this.halfMoved.has(slot))
-    if (this.copied.length > 0) this.context.touch(this.copied, { copiesAt: this.move.targetId, ownerRun: this.sourceRun })
+    if (this.copied.length > 0) this.context.touch(this.copied, { copiesAt: this.move.targetId, ownerRun: this.sourceRun, ownerEpoch: this.sourceEpoch })
   }
 
   /** Does everything that comes before the source redirects clients, and opens those slots that can be copied. */

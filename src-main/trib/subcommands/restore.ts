@@ -24,7 +24,7 @@ export interface RestoreRequest extends ChangeRequest {
 /**
  * Restores the keys of a backup, each at the node that serves its slot now, and in the database that it was in. Keys that are there already
  * stay, unless `replace` is set. Keys that have expired since the backup are left out, unless `renewsTtl` is set. All files are read first,
- * so that a damaged backup is refused before anything is written.
+ * so that a file that is cut short or unreadable is refused before anything is written.
  * @throws TribRefusal
  */
 export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {

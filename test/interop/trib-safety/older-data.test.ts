@@ -101,6 +101,13 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({ code: 1, stderr: expect.stringContaining('have different expiries of kept') })
   })
 
+  it('does not take keys for absent if this user may not ask', async () => {
+    const { cluster, server, from } = await withServer()
+    await Promise.all([fill(server, NAMES, 'new'), fill(cluster.nodes[0]!, NAMES, 'old')])
+    await Promise.all([server, ...cluster.nodes].map((node) => node.call('acl', 'setuser', 'default', '-exists')))
+    expect(await cluster.trib(...from, '--copy', '--replace', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run EXISTS') })
+  })
+
   it('does not call an import from a replica without a link verified', async () => {
     const { cluster, server } = await withServer()
     await fill(server, NAMES, 'old')

@@ -194,7 +194,7 @@ describe('a source that is lost', () => {
     await expect(cluster.move(SLOTS)).rejects.toMatchObject({ reason: 'lost' })
     expect(cluster.source.keys()).toEqual(keys)
     expect(cluster.target.keys()).toEqual(new Map())
-    const copies = { copiesAt: cluster.target.nodeId, ownerRun: '1' }
+    const copies = { copiesAt: cluster.target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string }
     expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: SLOTS, copies }, { slots: SLOTS, copies: { ...copies, unanswered: [[2, 2]] } }, CLEARED])
   })
 

@@ -45,7 +45,7 @@ describe.each([['copied', {}], ['by MIGRATE', { batchKeys: 7 }]] as const)('slot
     const noted: unknown[] = []
     for (const command of [/IMPORTING/, /RESTORE/]) cluster.target.when(command, () => void noted.push(structuredClone(cluster.touched)))
     await cluster.move(SLOTS, settings)
-    expect(noted).toEqual([[{ slots: SLOTS }], [{ slots: SLOTS }, { slots: SLOTS, copies: { copiesAt: cluster.target.nodeId, ownerRun: '1' } }]])
+    expect(noted).toEqual([[{ slots: SLOTS }], [{ slots: SLOTS }, { slots: SLOTS, copies: { copiesAt: cluster.target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string } }]])
   })
 
   it('are open at the target before the source sends clients there, and its own before the source gives them up', async () => {
@@ -137,7 +137,7 @@ describe('a move that was cut off, when it is gone on with', () => {
     source.keys().delete(moved!)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
-    expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: [1, 3], copies: { copiesAt: target.nodeId, ownerRun: '1' } }])
+    expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: [1, 3], copies: { copiesAt: target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string } }])
   })
 
   it.each(['is open, though no key has gone yet', 'is closed, but the target has a key of it'])('never notes copies for a slot that %s', async (state) => {

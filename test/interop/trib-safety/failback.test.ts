@@ -1,0 +1,39 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import type { TestNode } from '../../support/redis-nodes.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
+import { expectSuccess, fillSlots, keysOfSlots, replicaOf, startMove, unfinished } from './move-lab.ts'
+
+const SLOT = 5
+const KEY_COUNT = 2000
+const isSynced = async (node: TestNode): Promise<boolean> => (await node.text('info', 'replication')).includes('master_link_status:up')
+
+async function failOver(replica: TestNode, primary: TestNode): Promise<void> {
+  await until('the replica is in sync', () => isSynced(replica), 30_000)
+  await until('it has taken over', async () => {
+    if ((await replica.text('info', 'replication')).includes('role:master')) return true
+    await replica.call('cluster', 'failover', 'takeover')
+    return false
+  }, 30_000)
+  await until('the former primary follows it', () => isSynced(primary), 30_000)
+}
+
+describe.skipIf(isKindMissing('redis-7.4', 'a source that fails over and back'))('a killed move whose source has failed over and back', () => {
+  it.each(['resume', 'rollback'])('keeps the keys that had moved: %s', async (then) => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
+    onTestFinished(() => cluster.stop())
+    const [source, target, replica] = [cluster.nodes[0]!, cluster.nodes[1]!, await replicaOf(cluster, 0)]
+    await fillSlots(source, [SLOT], KEY_COUNT)
+    const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '100', '--pipeline', '5')
+    await until('keys have arrived', async () => (await keysOfSlots(target, [SLOT])) > 100)
+    child.kill('SIGKILL')
+    await ended
+    await until('the replica has caught up', async () => (await keysOfSlots(replica, [SLOT])) === (await keysOfSlots(source, [SLOT])))
+    await failOver(replica, source)
+    await failOver(source, replica)
+    await until('the target has heard of it', async () => new RegExp(`^${cluster.ids[0]!} \\S+ master .* 0-`, 'm').test(await target.text('cluster', 'nodes')), 30_000)
+    expectSuccess(await cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200'))
+    expect(await keysOfSlots(then === 'resume' ? target : source, [SLOT])).toBe(KEY_COUNT)
+  })
+})
