@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { greatest } from '../../engine/extremes.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
@@ -34,7 +35,7 @@ export function filesToRestore({ folder, isPartial, replace }: RestoreChoices, o
 
 /** When the newest of the files was written, in Unix milliseconds. */
 export function lastWrittenAtMs(folder: string, files: readonly KeyFile[]): number {
-  return Math.floor(Math.max(...files.map(({ name }) => statSync(join(folder, name)).mtimeMs)))
+  return Math.floor(greatest(files.map(({ name }) => statSync(join(folder, name)).mtimeMs)))
 }
 
 /** Adds to each file how many keys it must have. @throws TribRefusal if one is missing */
