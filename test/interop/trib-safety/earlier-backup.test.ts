@@ -32,7 +32,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     await source.call('acl', 'setuser', 'default', '+restore')
     await source.call('set', 'b', 'one more')
     expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
-    expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({ code: 1, stderr: expect.stringContaining('has 101 keys, and had 100') })
+    expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({ code: 1, stderr: expect.stringContaining('has changed since this restore was planned') })
   })
 
   it('is not whole without its function libraries', async () => {
