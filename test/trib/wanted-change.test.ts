@@ -8,6 +8,7 @@ import { storedLine } from '../../src-main/trib/backup/stored-key.ts'
 import type { TribEvent } from '../../src-main/trib/event.ts'
 import { wordsOfPlan } from '../../src-main/trib/plan/step-words.ts'
 import { backup } from '../../src-main/trib/subcommands/backup.ts'
+import { sealed } from '../support/sealed-payload.ts'
 import { useStillTime } from '../support/still-time.ts'
 import { mixedCluster, temporaryFolder, trib } from './command-line/paper-trib.ts'
 import { PaperCluster } from './steps/paper/paper-cluster.ts'
@@ -155,7 +156,7 @@ describe('the preview', () => {
 
   it('of a restore counts living keys, while its plan has all that are read', async () => {
     const folder = temporaryFolder()
-    write(join(folder, 'keys-x.jsonl'), [{ key: 'a', dump: 'x', ttlMs: 0 }, { key: 'b', dump: 'x', ttlMs: 5, endsAtMs: 5 }].map(storedLine).join('\n'))
+    write(join(folder, 'keys-x.jsonl'), [{ key: 'a', dump: sealed('x'), ttlMs: 0 }, { key: 'b', dump: sealed('x'), ttlMs: 5, endsAtMs: 5 }].map(storedLine).join('\n'))
     expect(await preview({ kind: 'restore', folder })).toMatchObject({
       preview: { keyCount: 1, steps: [{ words: `restore the keys in ${folder}` }] },
       plan: { kind: 'restore', steps: [{ do: 'restore-keys', folder, replace: false, renewsTtl: false, isPartial: false, keyCount: 2, writtenAtMs: expect.any(Number) as number }] },

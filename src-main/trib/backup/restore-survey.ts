@@ -1,7 +1,9 @@
+import { hasRightChecksum } from '../../engine/replication/rdb/dump-payload.ts'
 import type { TribListener } from '../event.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { KeyFile } from './backup-folder.ts'
 import { notWhole } from './key-counts.ts'
@@ -41,6 +43,7 @@ export class RestoreSurvey {
       for await (const { database, keys } of batchesOf(choices.folder, file)) {
         readCount += keys.length
         if (file.database === 'snapshot' && files.length > 1) overlap.add({ database, keys })
+        if (file.database !== 'snapshot') refuseDamaged(keys, file.name)
         if (!databases.has(database)) await refuseMissingDatabase(owners, database)
         databases.add(database)
         const living = livingKeys(keys, choices)
@@ -59,6 +62,13 @@ export class RestoreSurvey {
     this.keyCount += keys.length
     this.presentCount += present.length
   }
+}
+
+/** A server would refuse such a value only when the keys before it are written, and with the words that it has for a newer version. */
+function refuseDamaged(keys: readonly StoredKey[], fileName: string): void {
+  const damaged = keys.find(({ dump }) => !hasRightChecksum(Buffer.from(dump, 'latin1')))
+  if (damaged === undefined) return
+  throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The value of key ${keyText(damaged.key)} in ${fileName} is damaged: its checksum is wrong. Nothing was restored.`, '      To restore the other keys, remove its line from a copy of the backup, and add --partial.'])
 }
 
 /** A key in the wrong database is worse than none. */

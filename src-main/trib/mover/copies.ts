@@ -103,8 +103,8 @@ class LeftCopies {
   async settleOpened(keys: readonly Bytes[], holderId: string): Promise<void> {
     const { holder, owner, context } = this
     const { same, different } = await compareBusyKeys(owner, holder, keys)
-    // A replica may have missed that a key had gone, while clients went on changing it at the holder.
-    const kept = different.length > 0 && (await this.ownerNow()) === 'successor' ? await this.keepSplit(different) : await this.keepCopies(different)
+    // A replica, or an owner that has loaded older data, may have missed that a key had gone, while clients went on changing it at the holder.
+    const kept = different.length > 0 && (await this.ownerNow()) !== 'same' ? await this.keepSplit(different) : await this.keepCopies(different)
     await sendDoubledOn([...same, ...kept], { source: owner, target: holder, targetId: holderId }, context)
   }
 

@@ -8,19 +8,23 @@ import { setEverySlot } from './slot-commands.ts'
 /**
  * Makes a node import its slots from the replicas that have taken the place of their primaries. It doesn't do so by itself: gossip leaves
  * importing slots alone, so the node knows no owner for them and says that the cluster is down, whichever slot it is asked for. Valkey 8
- * and later handle this themselves. This doesn't wait for a replica that has yet to take over; callers that need one wait before.
+ * and later handle this themselves. The same goes for a source that has failed over and back. This doesn't wait for a replica that has yet
+ * to take over; callers that need one wait before.
  * @throws TribRefusal, ConnectFailure
  */
 export async function followSources(importerId: string, context: StepContext): Promise<void> {
   const importer = await context.nodes.get(importerId)
   const { myself, lines } = await importer.view()
   const members = new Set(lines.map(({ nodeId }) => nodeId))
+  const served = new Set(lines.flatMap(({ slotRanges }) => slotsOf(slotRanges)))
   for (const formerId of new Set(myself.importing.map(({ fromNodeId }) => fromNodeId))) {
     if (!members.has(formerId)) continue
     // A lost node must not hold up the slots of others. Its own slots are a case for fix.
     const sourceId = await presentPrimary(formerId, context, 0).catch(() => undefined)
-    if (sourceId === undefined || sourceId === formerId || sourceId === importerId) continue
-    await follow(importer, sourceId, myself.importing.flatMap(({ slot, fromNodeId }) => (fromNodeId === formerId ? [slot] : [])), context)
+    if (sourceId === undefined || sourceId === importerId) continue
+    const slots = myself.importing.flatMap(({ slot, fromNodeId }) => (fromNodeId === formerId ? [slot] : []))
+    const astray = sourceId === formerId ? slots.filter((slot) => !served.has(slot)) : slots
+    if (astray.length > 0) await follow(importer, sourceId, astray, context)
   }
 }
 

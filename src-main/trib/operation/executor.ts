@@ -1,4 +1,5 @@
 import { dropLeftCopies } from '../mover/copies.ts'
+import type { SplitKeys } from '../mover/split-keys.ts'
 import type { Step } from '../plan/step.ts'
 import { normalRanges, rangesOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -67,11 +68,13 @@ export class Executor {
   }
 
   /** @throws TribRefusal */
-  async dropCopies(indexes: readonly number[]): Promise<void> {
+  async dropCopies(indexes: readonly number[]): Promise<SplitKeys[]> {
+    const splits: SplitKeys[] = []
     for (const index of indexes) {
       const step = this.steps[index]!
-      if (step.do === 'move-slots') await this.failing(index, async () => dropLeftCopies(await presentPrimary(step.sourceId, this.context), this.stepContext(index)))
+      if (step.do === 'move-slots') splits.push(...(await this.failing(index, async () => dropLeftCopies(await presentPrimary(step.sourceId, this.context), this.stepContext(index)))))
     }
+    return splits
   }
 
   /** The journal ends only when the keys have been verified. Until then the operation can be resumed, which verifies them again. */

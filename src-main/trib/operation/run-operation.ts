@@ -5,6 +5,7 @@ import { refuseReturnedPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { stepWords } from '../plan/step-words.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
+import type { SplitKeys } from '../mover/split-keys.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { preflightIncoming } from '../preflight/incoming-steps.ts'
@@ -139,15 +140,20 @@ export async function rollBackOperation(operationId: string, request: RunRequest
 
 /**
  * Deletes the copies that these steps of an interrupted operation have left, and does nothing else of it.
+ * @returns the keys that turned out to be no copies
  * @throws TribRefusal
  */
-export async function dropCopiesOf(operationId: string, steps: readonly number[], request: RunRequest): Promise<void> {
+export async function dropCopiesOf(operationId: string, steps: readonly number[], request: RunRequest): Promise<SplitKeys[]> {
+  let splits: SplitKeys[] = []
   const folder = folderOfJournal(request, operationId)
   const { header } = unfinished(operationId, folder)
   await withCluster(header.plan, operationId, header.settings, request, async (context) => {
     const { journal, state } = Journal.reopen(folder, operationId)
-    await closing(journal, () => new Executor(header.plan.steps, journal, context, state).dropCopies(steps))
+    await closing(journal, async () => {
+      splits = await new Executor(header.plan.steps, journal, context, state).dropCopies(steps)
+    })
   })
+  return splits
 }
 
 /** A refusal of moves stops the next of them and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */

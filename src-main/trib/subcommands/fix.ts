@@ -5,6 +5,7 @@ import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
 import { contestedSlots, openSlotFindings, uncoveredSlots } from '../findings.ts'
 import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
+import { splitHeadline, type SplitKeys } from '../mover/split-keys.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { resumeOperation, rollBackOperation } from '../operation/run-operation.ts'
 import { planBelief, planRivalClaims, planStray, STRAY_RISK } from '../plan/fix/contested-slots.ts'
@@ -59,12 +60,14 @@ const TOLD: readonly TribRefusalCode[] = [...CANNOT_MOVE_ON, 'BUSY_KEYS', 'MOVE_
  * @throws TribRefusal
  */
 export async function fix(request: FixRequest): Promise<FixResult> {
-  await dropJournalledCopies(request)
-  return verifyingRepair(request, repairAll)
+  const splits = await dropJournalledCopies(request)
+  return verifyingRepair(request, (verified) => repairAll(verified, splits))
 }
 
-async function repairAll(request: FixRequest): Promise<FixResult> {
+async function repairAll(request: FixRequest, splits: readonly SplitKeys[]): Promise<FixResult> {
   const run = new FixRun(request)
+  // Only the user can join their values, so the repair is not complete.
+  run.refusals.push(...splits.map(splitHeadline))
   const views = new RepairViews(request)
   await clusterInfo(request)
   await views.withNext((view) => run.promotions(view))

@@ -3,7 +3,7 @@ import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
-import { expectSuccess, fillSlots, keysOfSlots, replicaOf, startMove, unfinished } from './move-lab.ts'
+import { expectServed, expectSuccess, fillSlots, keysOfSlots, replicaOf, startMove, unfinished } from './move-lab.ts'
 
 const SLOT = 5
 const KEY_COUNT = 2000
@@ -19,9 +19,11 @@ async function failOver(replica: TestNode, primary: TestNode): Promise<void> {
   await until('the former primary follows it', () => isSynced(primary), 30_000)
 }
 
-describe.skipIf(isKindMissing('redis-7.4', 'a source that fails over and back'))('a killed move whose source has failed over and back', () => {
-  it.each(['resume', 'rollback'])('keeps the keys that had moved: %s', async (then) => {
-    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
+const KINDS = (['redis-6.2', 'redis-7.4'] as const).filter((kind) => !isKindMissing(kind, 'a source that fails over and back'))
+
+describe.each(KINDS)('a killed move whose source has failed over and back, on %s', (kind) => {
+  it.each(['resume', 'rollback', 'fix'])('keeps the keys that had moved: %s', async (then) => {
+    const cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
     onTestFinished(() => cluster.stop())
     const [source, target, replica] = [cluster.nodes[0]!, cluster.nodes[1]!, await replicaOf(cluster, 0)]
     await fillSlots(source, [SLOT], KEY_COUNT)
@@ -33,7 +35,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'a source that fails over and back'))
     await failOver(replica, source)
     await failOver(source, replica)
     await until('the target has heard of it', async () => new RegExp(`^${cluster.ids[0]!} \\S+ master .* 0-`, 'm').test(await target.text('cluster', 'nodes')), 30_000)
-    expectSuccess(await cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200'))
-    expect(await keysOfSlots(then === 'resume' ? target : source, [SLOT])).toBe(KEY_COUNT)
+    expectSuccess(await (then === 'fix' ? cluster.trib('fix', cluster.address(2), '--yes') : cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200')))
+    expect([await keysOfSlots(source, [SLOT]), await keysOfSlots(target, [SLOT])].sort()).toEqual([0, KEY_COUNT])
+    if (then !== 'fix') await expectServed(then === 'resume' ? target : source, [SLOT], KEY_COUNT)
+    expect(await target.text('cluster', 'info')).toContain('cluster_state:ok')
   })
 })

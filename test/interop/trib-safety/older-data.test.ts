@@ -36,7 +36,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a live import whose source co
 })
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
-  it('refuses a backup that has lost a file or a part of one', async () => {
+  it('refuses a backup that has lost a file or a part of one, or has a damaged value', async () => {
     const { cluster } = await withServer()
     const [node, whole] = [cluster.nodes[0]!, join(cluster.journalFolder, 'whole')]
     await fill(node, NAMES, 'value')
@@ -47,6 +47,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
       'it has files of 2 of its 3 primaries': (folder: string) => rmSync(join(folder, name)),
       'nodes.json is missing': (folder: string) => rmSync(join(folder, 'nodes.json')),
       'has 70 of its 100 keys': (folder: string) => writeFileSync(join(folder, name), readFileSync(join(whole, name), 'utf8').split('\n').slice(0, 70).join('\n')),
+      'its checksum is wrong': (folder: string) => writeFileSync(join(folder, name), readFileSync(join(whole, name), 'utf8').replace(/AAV2YWx1(?=.*\n$)/, 'AAV3YWx1')),
     }
     for (const [i, [lack, harm]] of Object.entries(harms).entries()) {
       cpSync(whole, `${whole}${i}`, { recursive: true })

@@ -1,10 +1,10 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
-import { type TestNode, untilClusterOk } from '../../support/redis-nodes.ts'
+import { startNode, type TestNode, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
-import { expectSuccess, keysOfSlots, openSlots, replicaOf, slotRun, startMove, unfinished } from './move-lab.ts'
+import { expectSuccess, fillSlots, keysOfSlots, openSlots, replicaOf, slotRun, startMove, unfinished } from './move-lab.ts'
 
 const LISTS = 1200
 const CASES = [{ kind: 'redis-7.4', slots: [0], then: 'resume' }, { kind: 'redis-8.8', slots: [0, 1], then: 'rollback' }] as const
@@ -44,5 +44,36 @@ describe.each(CASES.filter(({ kind }) => !isKindMissing(kind, 'keys that a failo
     } finally {
       await cluster.stop()
     }
+  })
+})
+
+describe.skipIf(isKindMissing('redis-7.4', 'a source that comes back with older data'))('a key that had moved and was changed since, when its source comes back with older data', () => {
+  it.each(['resume', 'rollback', 'fix'])('is named by %s, which fails, and both values can be had', async (then) => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3 })
+    onTestFinished(() => cluster.stop())
+    const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
+    await fillSlots(source, [0], LISTS)
+    await source.call('save')
+    const { child, ended } = await startMove(cluster, '0', '--throttle', '5', '--pipeline', '1')
+    await until('keys have arrived', async () => (await keysOfSlots(target, [0])) > 1)
+    child.kill('SIGKILL')
+    await ended
+    const [key] = (await target.call('cluster', 'getkeysinslot', 0, 1)) as [string]
+    await target.call('asking')
+    await target.call('set', key, 'newer')
+    await source.crash()
+    const again = await startNode('redis-7.4', source.port, undefined, source.folder)
+    onTestFinished(() => again.stop())
+    await untilClusterOk([again, target, cluster.nodes[2]!])
+
+    const { code, stdout, stderr } = await (then === 'fix' ? cluster.trib('fix', cluster.address(2), '--yes') : cluster.trib(then, await unfinished(cluster), '--throttle', '100000000'))
+    expect(code, stdout + stderr).toBe(1)
+    expect(stdout).toContain('1 key(s) were split')
+    expect(stdout).not.toContain('[OK] Verified')
+    const owner = (await keysOfSlots(target, [0])) > 0 ? target : again
+    expect(await keysOfSlots(owner, [0])).toBe(LISTS)
+    await owner.call('rename', key, `${key}:older`)
+    expectSuccess(await cluster.trib(...(/slotscope trib (restore .*)/.exec(stdout)?.[1] ?? '').split(' ')))
+    expect(await owner.call('get', key)).toBe('newer')
   })
 })

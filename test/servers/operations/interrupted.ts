@@ -1,3 +1,6 @@
+import { SLOT_COUNT } from '../../../src-main/engine/key-slot.ts'
+import { countSlots, parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
+import { isMixed } from '../../support/kind-data.ts'
 import { until } from '../../support/until.ts'
 import { Complained, Refused } from '../complaint.ts'
 import type { KindCluster, Primary } from '../kind-cluster.ts'
@@ -15,6 +18,8 @@ export const interruptedTwice: Operation = {
   async run(cluster) {
     const before = await ownership(cluster)
     const first = await interruptTwice(cluster)
+    // A refusal must change nothing. If the kill came during a hand-over, gossip is about to change what the source serves.
+    if (isMixed(cluster.versions)) await until('no slot has two owners', async () => (await claimedSlotCount(cluster)) === SLOT_COUNT, LONGEST_WAIT_MS)
     await cluster.succeed('rollback', first.operation).catch(async (error: unknown) => {
       if (error instanceof Refused) await finish(cluster, first)
       throw error
@@ -65,6 +70,12 @@ async function interrupt(cluster: KindCluster, signal: 'SIGINT' | 'SIGKILL', tar
 
 async function slotCountOf(cluster: KindCluster, id: string): Promise<number> {
   return (await cluster.primaries()).find((primary) => primary.id === id)?.slotCount ?? 0
+}
+
+/** By each node's own word. */
+async function claimedSlotCount({ members }: KindCluster): Promise<number> {
+  const lines = await Promise.all([...members].map(async (node) => parseClusterNodes(await node.text('cluster', 'nodes'))))
+  return lines.flat().reduce((sum, { flags, slotRanges }) => sum + (flags.has('myself') ? countSlots(slotRanges) : 0), 0)
 }
 
 /** Who serves which slots. */

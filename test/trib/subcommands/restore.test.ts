@@ -5,12 +5,13 @@ import { keySlot } from '../../../src-main/engine/key-slot.ts'
 import { libraryLines } from '../../../src-main/trib/backup/library-file.ts'
 import { storedLine, type StoredKey } from '../../../src-main/trib/backup/stored-key.ts'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
+import { sealed, unsealed } from '../../support/sealed-payload.ts'
 import { temporaryFolder, trib, type TribRun } from '../command-line/paper-trib.ts'
 import { PaperCluster, type PaperNode } from '../operation/paper-cluster.ts'
 
 const NOW = 1_000_000
 const [A, B, C] = [0, 1, 16383].map((slot) => `{${tagOfSlot(slot)}}`) as [string, string, string]
-const keyNamed = (key: string, own: Partial<StoredKey> = {}): StoredKey => ({ key, dump: `value of ${key}`, ttlMs: 0, ...own })
+const keyNamed = (key: string, own: Partial<StoredKey> = {}): StoredKey => ({ key, ttlMs: 0, ...own, dump: sealed(own.dump ?? `value of ${key}`) })
 
 let cluster: PaperCluster
 let folder: string
@@ -28,8 +29,8 @@ afterEach(() => void vi.useRealTimers())
 function keepRestored({ replies, keys }: PaperNode): void {
   const ttls = new Map<string, number>()
   replies['RESTORE'] = ([, key = '', ttl, dump, option]) => {
-    if (option === 'ABSTTL' || dump === 'lost') return 'OK'
-    if (dump === 'huge') return new Error('OOM no')
+    if (option === 'ABSTTL' || dump === sealed('lost')) return 'OK'
+    if (dump === sealed('huge')) return new Error('OOM no')
     if (ttls.has(key) && option !== 'REPLACE') return new Error('BUSYKEY Target key name already exists.')
     if (!ttls.has(key)) keys.set(keySlot(key), (keys.get(keySlot(key)) ?? 0) + 1)
     ttls.set(key, Number(ttl) || -1)
@@ -49,7 +50,7 @@ async function have(key: string): Promise<void> {
 
 const keep = (name: string, ...keys: readonly StoredKey[]): void => writeFileSync(join(folder, name), keys.map((key) => `${storedLine(key)}\n`).join(''))
 const restore = (options = ''): Promise<TribRun> => trib(cluster, `restore${options} 127.0.0.1:7001 ${folder}`)
-const restoredAt = (letter: string): string[] => cluster.node(letter).asked.filter((command) => command.startsWith('RESTORE {'))
+const restoredAt = (letter: string): string[] => cluster.node(letter).asked.filter((command) => command.startsWith('RESTORE {')).map((command) => (command.endsWith(' REPLACE') ? `${unsealed(command.slice(0, -' REPLACE'.length))} REPLACE` : unsealed(command)))
 /** Without what the verification says at the end. */
 const ownLines = ({ lines }: TribRun): readonly string[] => lines.slice(0, lines.findIndex((line) => line.startsWith('[OK] Verified')))
 

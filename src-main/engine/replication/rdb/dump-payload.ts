@@ -12,7 +12,8 @@ import { writeObject } from './object-writer.ts'
 import { corrupt } from './rdb-format-error.ts'
 
 const VERSION_BYTES = 2
-const FOOTER_BYTES = VERSION_BYTES + 8
+const CHECKSUM_BYTES = 8
+const FOOTER_BYTES = VERSION_BYTES + CHECKSUM_BYTES
 
 /** A value as DUMP returns it: type, value, RDB version (2 bytes), CRC-64 of everything before it (createDumpPayload). */
 export function encodeDumpPayload(value: Value): Buffer {
@@ -44,9 +45,13 @@ export function isIntactDumpPayload(payload: Buffer, { trustsChecksum = false } 
   if (payload.length < FOOTER_BYTES) return false
   const footer = payload.length - FOOTER_BYTES
   if (!isReadableVersion(payload.readUInt16LE(footer))) return false
-  if (trustsChecksum) return true
-  const given = payload.readBigUInt64LE(footer + VERSION_BYTES)
-  return given === crc64(payload.subarray(0, footer + VERSION_BYTES))
+  return trustsChecksum || hasRightChecksum(payload)
+}
+
+/** Whether a payload of any version ends with the checksum of what comes before. */
+export function hasRightChecksum(payload: Buffer): boolean {
+  const end = payload.length - CHECKSUM_BYTES
+  return payload.length >= FOOTER_BYTES && payload.readBigUInt64LE(end) === crc64(payload.subarray(0, end))
 }
 
 /**
