@@ -33,6 +33,7 @@ describe.each(KINDS)('a killed move whose source has failed over and back, on %s
     await ended
     await until('the replica has caught up', async () => (await keysOfSlots(replica, [SLOT])) === (await keysOfSlots(source, [SLOT])))
     await failOver(replica, source)
+    await until('the target knows the source as a replica', async () => new RegExp(`^${cluster.ids[0]!} \\S+ slave `, 'm').test(await target.text('cluster', 'nodes')), 30_000)
     await failOver(source, replica)
     await until('the target has heard of it', async () => new RegExp(`^${cluster.ids[0]!} \\S+ master .* 0-`, 'm').test(await target.text('cluster', 'nodes')), 30_000)
     expectSuccess(await (then === 'fix' ? cluster.trib('fix', cluster.address(2), '--yes') : cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200')))
