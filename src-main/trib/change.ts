@@ -5,6 +5,7 @@ import { loadCluster, type ClusterView } from './cluster-view.ts'
 import type { TribEvent, TribListener } from './event.ts'
 import { readNewcomers } from './newcomers.ts'
 import { plannedNodes } from './operation/cluster-plan-view.ts'
+import { refuseMovingOntoCopies } from './operation/left-copies.ts'
 import { moveMs } from './operation/move-pace.ts'
 import { nodeTimeoutMsOf } from './node-settings.ts'
 import { surveyMove, type MoveEstimate } from './operation/move-survey.ts'
@@ -21,6 +22,7 @@ import { refuseForgettingKeys } from './preflight/open-slots.ts'
 import { preflightPlanned } from './preflight/operation.ts'
 import { refuseEndangeredCopies } from './preflight/replica-copies.ts'
 import { fullNodeWarning } from './preflight/room.ts'
+import { tooFewReplicasWarnings } from './preflight/takes-writes.ts'
 import { preflightUsers } from './preflight/users.ts'
 import { announceEstimates } from './preview.ts'
 import { TribRefusal } from './refusal.ts'
@@ -192,8 +194,9 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
 
 async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {
   await refuseEndangeredCopies(plan, view.loaded, true)
+  await refuseMovingOntoCopies(plan, view, request)
   await preflightNewPrimaries(plan, view, request)
-  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]) request.onEvent({ kind: 'warning', text })
+  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request)), ...(await tooFewReplicasWarnings(plan, view.loaded))]) request.onEvent({ kind: 'warning', text })
 }
 
 async function preflightNewPrimaries({ nodes, steps }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {

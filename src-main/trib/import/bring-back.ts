@@ -14,6 +14,7 @@ import type { TribNode } from '../trib-node.ts'
 import { dropEqualCopies } from './equal-copies.ts'
 import { isBusy, sendFirstKey } from './first-key.ts'
 import { readMovedKeys, type MovedBatch } from './moved-keys.ts'
+import { ReturnGuard } from './return-guard.ts'
 import { SlotOwners } from './slot-owners.ts'
 
 /** How many of the keys that could not go back are named. */
@@ -29,22 +30,25 @@ export class BringBack {
   private readonly context: StepContext
   private readonly owners: SlotOwners
   private readonly room: RoomWatch | undefined
+  private readonly guard: ReturnGuard
   /** Nodes that have been shown to reach the source. */
   private readonly reaching = new Set<string>()
   private readonly left: string[] = []
 
-  private constructor(source: TribNode, step: ImportKeysStep, owners: SlotOwners, room: RoomWatch | undefined, context: StepContext) {
+  private constructor(source: TribNode, step: ImportKeysStep, owners: SlotOwners, room: RoomWatch | undefined, guard: ReturnGuard, context: StepContext) {
     this.source = source
     this.step = step
     this.context = context
     this.owners = owners
     this.room = room
+    this.guard = guard
   }
 
   /** @throws TribRefusal, ConnectFailure */
   static async to(source: TribNode, step: ImportKeysStep, context: StepContext): Promise<BringBack> {
+    const guard = await ReturnGuard.of(source, step, context)
     await context.verification?.watchServer(source)
-    return new BringBack(source, step, await SlotOwners.of(context), await RoomWatch.overServer(source, context.settings), context)
+    return new BringBack(source, step, await SlotOwners.of(context), await RoomWatch.overServer(source, context.settings), guard, context)
   }
 
   /** @throws TribRefusal that names the keys that stay in the cluster */
@@ -58,6 +62,7 @@ export class BringBack {
       broughtCount += count
       isDone = count === 0
     }
+    await this.guard.refuseReplaced()
     this.context.onEvent({ kind: 'note', text: `*** ${broughtCount} keys are back at ${this.source.name}` })
     if (this.left.length === 0) return this.verify(movedKeysPath)
     const more = this.left.length > MOST_NAMED ? [`    and ${this.left.length - MOST_NAMED} more`] : []
@@ -80,6 +85,7 @@ export class BringBack {
       const owner = await this.context.nodes.get(ownerId)
       const here = await present(owner, own)
       if (here.length === 0) continue
+      await this.guard.save(owner, here)
       const busy = new Set(await present(this.source, here))
       // Unless the batch was checked, a key of one that was cut short may be the cluster's own.
       const dropped = new Set(isSettled || isChecked ? await dropEqualCopies({ holder: owner, owner: this.source, keys: [...busy], onEvent: this.context.onEvent }) : [])

@@ -16,6 +16,7 @@ import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
 import { clusterWarnings } from './live/live-words.ts'
 import { refuseClusterNode } from './refuse-cluster-node.ts'
+import { replicaAddresses } from './source-replicas.ts'
 
 /** Warns of what a server's clients do that a cluster refuses, and of databases that are left behind. @throws TribRefusal, ConnectFailure */
 export async function warnOfSource(node: TribNode, onEvent: TribListener): Promise<void> {
@@ -52,10 +53,10 @@ export function overwriteQuestion(keyCount: number): string | undefined {
 /**
  * Refuses a node of a cluster as the source, and a cluster that cannot take its keys. Says what becomes of its function libraries, and in a
  * dry run what else it has.
- * @returns about how many keys of the cluster would be overwritten
+ * @returns about how many keys of the cluster would be overwritten, and the server's replicas as a plan names them
  * @throws TribRefusal, ConnectFailure
  */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, signal, onEvent }: SourceLook): Promise<number> {
+export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, signal, onEvent }: SourceLook): Promise<{ overwrittenCount: number } & Pick<SourcePlace, 'replicas'>> {
   const node = await connectSource(place, sourceAccess)
   try {
     await refuseClusterNode(node)
@@ -74,7 +75,8 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
       onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
       await warnOfSource(node, onEvent)
     } else if (isLive !== true) await warnOfDatabases(node, onEvent)
-    return overwrittenCount
+    const replicas = await replicaAddresses(node)
+    return { overwrittenCount, ...(replicas.length > 0 && { replicas }) }
   } finally {
     node.close()
   }

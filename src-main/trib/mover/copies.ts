@@ -1,6 +1,8 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { keepAside } from '../backup/keep-aside.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
@@ -29,7 +31,7 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
   const holderId = await presentPrimary(copied.nodeId, context)
   const holder = await context.nodes.get(holderId)
   const named = new Set(slotsOf(copied.ranges))
-  if (holderId !== copied.nodeId && holderId !== ownerId) await importAgain(holder, ownerId, [...named])
+  if (holderId !== ownerId && (holderId !== copied.nodeId || (await hasBeenReplica(holder, copied)))) await importAgain(holder, ownerId, [...named])
   const { myself } = await holder.view()
   const byOwner = Map.groupBy(myself.importing.filter(({ slot }) => named.has(slot)), ({ fromNodeId }) => fromNodeId)
   for (const [ownerId, importing] of byOwner) {
@@ -69,6 +71,16 @@ export async function reopenAtSuccessor({ sourceId, targetId }: Pick<SlotMove, '
   const copies = new LeftCopies(holder, owner, context)
   await copies.settleOpened(keys.flat(), targetId)
   return copies.splits
+}
+
+/** For `CopiesMark.holderHistory`. @throws ConnectFailure */
+export async function formerHistoryOf(node: TribNode): Promise<string | undefined> {
+  return (await infoOf(node, 'replication')).get('master_replid2')
+}
+
+/** Whether the holder has failed over and back since it got the copies. @throws ConnectFailure */
+export async function hasBeenReplica(holder: TribNode, { holderHistory }: CopiedSlots): Promise<boolean> {
+  return holderHistory !== undefined && holderHistory !== ((await formerHistoryOf(holder)) ?? holderHistory)
 }
 
 /**

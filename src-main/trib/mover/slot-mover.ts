@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { inEachDatabase } from '../databases.ts'
+import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
@@ -14,6 +15,7 @@ import { BigKeyWatch, keySizes, refuseBigKeys } from './big-keys.ts'
 import { ChunkLimit } from './chunk-limit.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
+import { formerHistoryOf } from './copies.ts'
 import { FailoverGuard } from './failover-guard.ts'
 import { takeSlots, tellNewOwner, tellOthers } from './hand-over.ts'
 import { KeyMover } from './key-mover.ts'
@@ -61,8 +63,8 @@ export class SlotMover {
   private readonly guard: FailoverGuard
   private readonly chunkSize = new ChunkSize()
   private isTargetTried = false
-  private readonly sourceRun: string | undefined
-  private sourceEpoch: string | undefined
+  /** What tells a later process whether the two nodes were restarted or have failed over. */
+  private marks: Pick<CopiedSlots, 'ownerRun' | 'ownerEpoch' | 'holderHistory'>
   /** Slots that were partly moved before this began. */
   private halfMoved = new Set<number>()
   /** Slots of which the target may have copies that nobody can see. */
@@ -72,7 +74,7 @@ export class SlotMover {
   private telling: Promise<void> = Promise.resolve()
   private finishing: Promise<void> = Promise.resolve()
 
-  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly guard: FailoverGuard; readonly sourceRun: string | undefined; readonly clockDifferenceMs: number | undefined }) {
+  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly guard: FailoverGuard; readonly sourceRun: string | undefined; readonly targetHistory: string | undefined; readonly clockDifferenceMs: number | undefined }) {
     // A slot that is named twice would be copied twice at the same time.
     this.move = { ...move, slots: [...new Set(move.slots)] }
     this.context = context
@@ -81,7 +83,7 @@ export class SlotMover {
     this.targetAddress = facts.targetAddress
     this.watch = facts.watch
     this.guard = facts.guard
-    this.sourceRun = facts.sourceRun
+    this.marks = { ownerRun: facts.sourceRun, holderHistory: facts.targetHistory }
     const { onEvent, settings } = context
     this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, guard: facts.guard, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
   }
@@ -93,7 +95,7 @@ export class SlotMover {
     await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
     const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
-    return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), sourceRun: runId, clockDifferenceMs: differenceMs })
+    return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), targetHistory: await formerHistoryOf(target), sourceRun: runId, clockDifferenceMs: differenceMs })
   }
 
   /** @throws TribRefusal; whatever the reason, the journal knows which slots were touched */
@@ -111,8 +113,8 @@ export class SlotMover {
   private async clearUp(): Promise<void> {
     const { targetId } = this.move
     const [ranges, unanswered] = [[...this.copied], [...this.unanswered]].map((slots) => rangesOf(slots.sort((a, b) => a - b))) as [SlotRange[], SlotRange[]]
-    if (unanswered.length > 0) this.context.touch([...this.copied], { copiesAt: targetId, ownerRun: this.sourceRun, ownerEpoch: this.sourceEpoch, unanswered })
-    await clearUp(this.move, { ...this.context, copied: { nodeId: targetId, ranges, ownerRun: this.sourceRun, ownerEpoch: this.sourceEpoch, unanswered } })
+    if (unanswered.length > 0) this.context.touch([...this.copied], { copiesAt: targetId, ...this.marks, unanswered })
+    await clearUp(this.move, { ...this.context, copied: { nodeId: targetId, ranges, ...this.marks, unanswered } })
   }
 
   private async moveAll(): Promise<void> {
@@ -162,7 +164,7 @@ export class SlotMover {
   private async findHalfMoved(): Promise<void> {
     const { myself } = await this.source.view()
     this.halfMoved = new Set(myself.migrating.map(({ slot }) => slot))
-    this.sourceEpoch = String(myself.configEpoch)
+    this.marks = { ...this.marks, ownerEpoch: String(myself.configEpoch) }
   }
 
   /**
@@ -173,7 +175,7 @@ export class SlotMover {
     const counts = await countKeys(this.target, slots)
     for (const [i, slot] of slots.entries()) if (counts[i]! > 0) this.halfMoved.add(slot)
     this.copied = slots.filter((slot) => !this.halfMoved.has(slot))
-    if (this.copied.length > 0) this.context.touch(this.copied, { copiesAt: this.move.targetId, ownerRun: this.sourceRun, ownerEpoch: this.sourceEpoch })
+    if (this.copied.length > 0) this.context.touch(this.copied, { copiesAt: this.move.targetId, ...this.marks })
   }
 
   /** Does everything that comes before the source redirects clients, and opens those slots that can be copied. */

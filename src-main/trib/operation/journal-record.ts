@@ -42,6 +42,8 @@ export interface CopiesMark {
   readonly ownerRun?: string | undefined
   /** The owner's config epoch. It has a greater one if it has been a replica since. Earlier releases did not write it. */
   readonly ownerEpoch?: string | undefined
+  /** The holder's `master_replid2`, if it tells. It has another one if it has been a replica since. Earlier releases did not write it. */
+  readonly holderHistory?: string | undefined
   /**
    * The connection to the owner was lost while it was asked to hand these over. It may have deleted their keys, and not saved that the
    * slots are open.
@@ -55,6 +57,7 @@ export interface CopiedSlots {
   readonly ranges: readonly SlotRange[]
   readonly ownerRun: string | undefined
   readonly ownerEpoch?: string | undefined
+  readonly holderHistory?: string | undefined
   readonly unanswered: readonly SlotRange[] | undefined
 }
 
@@ -102,7 +105,7 @@ export function readJournalText(text: string): JournalState | undefined {
       case 'slots':
         slots.set(record.step, [...(slots.get(record.step) ?? []), ...record.ranges])
         if (record.copiesAt === undefined) copies.delete(record.step)
-        else copies.set(record.step, { nodeId: record.copiesAt, ranges: record.ranges, ownerRun: record.ownerRun, ownerEpoch: record.ownerEpoch, unanswered: record.unanswered })
+        else copies.set(record.step, { nodeId: record.copiesAt, ranges: record.ranges, ownerRun: record.ownerRun, ownerEpoch: record.ownerEpoch, holderHistory: record.holderHistory, unanswered: record.unanswered })
         break
       case 'done':
         done.add(record.step)

@@ -185,6 +185,8 @@ export interface ImportKeysStep {
   readonly replace: boolean
   /** A file that says which keys have been moved, so that a rollback can bring them back. Older plans lack it. */
   readonly movedKeysPath?: string | undefined
+  /** The server's replicas when the plan was made, if it had any. Older plans lack them. */
+  readonly replicas?: readonly { readonly host: string; readonly port: number }[] | undefined
 }
 
 /** Where a live import copies from. */
@@ -193,6 +195,8 @@ export interface SourcePlace {
   readonly host: string
   readonly port: number
   readonly db: number
+  /** The server's replicas when the plan was made, if it had any. Older plans lack them. */
+  readonly replicas?: readonly { readonly host: string; readonly port: number }[] | undefined
   /** Who is asked for the primary after a failover. */
   readonly sentinels?: { readonly name: string; readonly addresses: readonly { readonly host: string; readonly port: number }[] } | undefined
 }

@@ -1,6 +1,8 @@
+import type { LoadedNode } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { refuseTarget } from '../mover/target-probe.ts'
 import { settingOf } from '../node-settings.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /**
@@ -19,4 +21,20 @@ export async function replicasToWrite(node: TribNode): Promise<{ readonly needed
   // INFO has the count only while the setting is in force.
   if (good === undefined && (info.size > 0 || needed === '0')) return undefined
   return { neededCount: Number(needed ?? 1), goodCount: good === undefined ? undefined : Number(good) }
+}
+
+/** Warns of primaries that keep their slots, and will lack the replicas that they need to take writes. @throws ConnectFailure */
+export async function tooFewReplicasWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<string[]> {
+  const leavingIds = new Set(steps.flatMap((step) => (step.do === 'forget' || (step.do === 'replicate' && step.primaryId !== step.previousId) ? [step.nodeId] : [])))
+  const pausingIds = new Set(steps.flatMap((step) => (step.do === 'restart' ? [step.nodeId] : [])))
+  const warnings: string[] = []
+  for (const { node, myself: { nodeId, slotRanges } } of members) {
+    const replicaIds = members.flatMap(({ myself }) => (myself.primaryId === nodeId ? [myself.nodeId] : []))
+    const leavingCount = replicaIds.filter((replicaId) => leavingIds.has(replicaId)).length
+    const awayCount = leavingCount || Number(replicaIds.some((replicaId) => pausingIds.has(replicaId)))
+    const needs = awayCount === 0 || slotRanges.length === 0 || leavingIds.has(nodeId) ? undefined : await replicasToWrite(node)
+    if (needs === undefined || replicaIds.length - awayCount >= needs.neededCount) continue
+    warnings.push(`The shard of ${node.name} will refuse writes ${leavingCount > 0 ? 'afterwards' : 'during each restart'}: min-replicas-to-write is ${needs.neededCount}.`)
+  }
+  return warnings
 }

@@ -1,5 +1,6 @@
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { settingOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { flushEmptyNode } from '../safe-deletion.ts'
@@ -18,6 +19,7 @@ export async function clearFormerData(node: TribNode, context: Context): Promise
   const wasNeverUsed = info.size > 0 && Number(info.get('master_repl_offset') ?? 0) === 0 && Number(info.get('second_repl_offset') ?? -1) === -1
   if (wasNeverUsed || !(await isEmptyAndAlone(node))) return
   const isFlushed = await flushEmptyNode(node, context.onEvent)
+  await replaceRdbFile(node, context)
   // Valkey 9 also writes the reset to its AOF, and would run it again at its next start.
   if ((await infoOf(node, 'persistence')).get('aof_enabled') !== '1' || (await rewriteAof(node, context)) || isFlushed) return
   context.onEvent({ kind: 'warning', text: `The AOF of ${node.name} may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
@@ -27,6 +29,12 @@ export async function clearFormerData(node: TribNode, context: Context): Promise
 export async function isEmptyAndAlone(node: TribNode): Promise<boolean> {
   const { myself, lines } = await node.view()
   return lines.length === 1 && myself.slotRanges.length === 0 && (await keyCountOf(node)) === 0
+}
+
+/** FLUSHALL saves only where there are save points. A replica writes an RDB file at a full sync all the same, and loads it when it starts. */
+async function replaceRdbFile(node: TribNode, { onEvent }: Context): Promise<void> {
+  if ((await settingOf(node, 'save')) !== '' || (await node.send(['SAVE'])).type !== 'error') return
+  onEvent({ kind: 'warning', text: `The RDB file of ${node.name}, if it has one, may still have keys from before its reset. Delete it before the node restarts.` })
 }
 
 /** @returns whether it has succeeded */

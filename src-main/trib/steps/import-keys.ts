@@ -15,6 +15,7 @@ import { infoOf } from '../import/live/info-of.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
+import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/big-keys.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
@@ -162,6 +163,7 @@ class ImportRun {
   private async doubtStaleSource(): Promise<void> {
     const status = (await infoOf(this.source, 'replication')).get('master_link_status')
     if (status === 'down') this.context.verification?.doubt(`${this.source.name} is a replica whose link is down, so its keys may be old. Import from its master.`)
+    for (const name of await promotedReplicas(this.source, this.step.replicas ?? [], this.context.sourceAccess ?? {})) this.context.verification?.doubt(rivalWarning(name))
   }
 
   /** Loads the function libraries, and lets the verification read the source. */

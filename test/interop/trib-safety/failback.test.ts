@@ -42,3 +42,28 @@ describe.each(KINDS)('a killed move whose source has failed over and back, on %s
     expect(await target.text('cluster', 'info')).toContain('cluster_state:ok')
   })
 })
+
+describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))('a killed move that has left copies at its target', () => {
+  it.each(['once', 'and back'])('brings back no deleted key after the target has failed over %s', async (how) => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
+    onTestFinished(() => cluster.stop())
+    const [source, target, replica] = [cluster.nodes[0]!, cluster.nodes[1]!, await replicaOf(cluster, 1)]
+    await fillSlots(source, [SLOT], KEY_COUNT)
+    const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '200')
+    await until('copies have arrived', async () => (await keysOfSlots(replica, [SLOT])) > 0)
+    child.kill('SIGKILL')
+    await ended
+    const [deleted, changed] = (await target.call('cluster', 'getkeysinslot', SLOT, 2)) as [string, string]
+    expect([await source.call('del', deleted), await source.call('set', changed, 'newer')]).toEqual([1, 'OK'])
+    await failOver(replica, target)
+    if (how === 'and back') await failOver(target, replica)
+    await until('the nodes agree', async () => (await cluster.trib('check', cluster.address(2))).code === 0, 30_000)
+
+    const holderId = await (how === 'once' ? replica : target).text('cluster', 'myid')
+    const move = ['reshard', cluster.address(2), '--to', holderId, '--ranges', String(SLOT), '--yes']
+    expect(await cluster.trib(...move)).toMatchObject({ code: 1, stderr: expect.stringContaining('may have left old copies') as string })
+    expectSuccess(await cluster.trib('fix', cluster.address(2), '--yes', '--replace'))
+    expect([await source.call('mget', deleted, changed), await keysOfSlots(source, [SLOT])]).toEqual([[null, 'newer'], KEY_COUNT - 1])
+    expectSuccess(await cluster.trib(...move))
+  })
+})

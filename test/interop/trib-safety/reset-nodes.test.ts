@@ -2,8 +2,9 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
 import { namesIn, operationIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
-import { expectSuccess } from './move-lab.ts'
+import { expectSuccess, replicaOf } from './move-lab.ts'
 
 const WHAT = 'nodes that were reset'
 const AOF = ['--appendonly', 'yes', '--repl-diskless-sync-delay', '0']
@@ -36,6 +37,25 @@ for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
     })
   })
 }
+
+describe.skipIf(isKindMissing('redis-7.4', WHAT))('the removal of a replica', () => {
+  it('leaves no keys in its RDB file without save points, and warns of min-replicas-to-write', async () => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
+    onTestFinished(() => cluster.stop())
+    const [primary, replica] = [cluster.nodes[0]!, await replicaOf(cluster, 0)]
+    await primary.call('set', 'b', 'value')
+    await until('the replica has the key', async () => (await replica.call('dbsize')) === 1)
+    await replica.call('config', 'set', 'save', '')
+    await replica.call('save')
+    await primary.call('config', 'set', 'min-replicas-to-write', 1)
+    expect((await cluster.trib('restart', cluster.address(0), '--dry-run')).stdout).toContain('will refuse writes during each restart')
+    expect((await cluster.trib('del-node', cluster.address(0), await replica.text('cluster', 'myid'))).stdout).toContain(`The shard of ${cluster.address(0)} will refuse writes afterwards`)
+    await replica.crash()
+    const again = await startNode(replica.kind, replica.port, undefined, replica.folder)
+    onTestFinished(() => again.stop())
+    expect(await again.call('dbsize')).toBe(0)
+  })
+})
 
 describe.skipIf(isKindMissing('redis-8.8', WHAT))('a former replica', () => {
   it('joins as a shard of its own', async () => {

@@ -6,6 +6,7 @@ import { waitFor } from '../../operation/wait-joined.ts'
 import { TribNode } from '../../trib-node.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
+import { belongsWith, promotedReplicas, rivalWarning } from '../source-replicas.ts'
 import { ChangeFeed } from './change-feed.ts'
 import { findPrimary, refuseForeign, roleOf, watchedReplicas, type SourceAccess } from './find-source.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
@@ -26,6 +27,8 @@ export class LiveSource {
   private readonly place: SourcePlace
   private readonly access: SourceAccess
   private readonly context: Context
+  /** By name: all that were its primary or its replicas at some time. Sentinels remember that themselves. */
+  private readonly known = new Map<string, NodeAddress>()
 
   private constructor(place: SourcePlace, access: SourceAccess, context: Context, opened: Pick<LiveSource, 'node' | 'feed'>) {
     this.place = place
@@ -33,6 +36,7 @@ export class LiveSource {
     this.context = context
     this.node = opened.node
     this.feed = opened.feed
+    this.remember([{ host: place.host, port: place.port }, ...(place.replicas ?? [])])
   }
 
   /** @throws TribRefusal, ConnectFailure */
@@ -70,7 +74,11 @@ export class LiveSource {
   /** Whether the sentinels name another primary than the one we are connected to. False where nobody can tell. */
   async isReplaced(): Promise<boolean> {
     const { sentinels } = this.place
-    if (sentinels === undefined) return (await roleOf(this.node)).primary !== undefined
+    if (sentinels === undefined) {
+      const { primary, replicas } = await roleOf(this.node)
+      this.remember(replicas.map(({ address }) => address))
+      return primary !== undefined
+    }
     const primary = await findPrimary(sentinels, this.access.sentinels).catch(() => undefined)
     return primary !== undefined && !sameAddress(primary, this.node.address)
   }
@@ -81,9 +89,9 @@ export class LiveSource {
    */
   async rivalWarnings(replicas: readonly TribNode[]): Promise<string[]> {
     const { sentinels } = this.place
-    if (sentinels === undefined) return []
+    if (sentinels === undefined) return (await promotedReplicas(this.node, [...this.known.values()], this.access.servers)).map(rivalWarning)
     const [answers, roles] = await Promise.all([sentinelAnswers(sentinels, this.access.sentinels), Promise.all(replicas.map((replica) => unlessGone(() => roleOf(replica))))])
-    const rivals = replicas.filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined).map(({ name }) => `${name} acts as a primary, too. What clients have written there is not copied.`)
+    const rivals = replicas.filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined).map(({ name }) => rivalWarning(name))
     const sentinelCount = sentinels.addresses.length
     return answers.length * 2 >= sentinelCount ? rivals : [...rivals, `Only ${answers.length} of ${sentinelCount} sentinels answer. The others may have replaced ${this.name}.`]
   }
@@ -91,8 +99,9 @@ export class LiveSource {
   /**
    * The replicas, and the replicas of these. Close them after use.
    * @param missed is called for each that can't be reached
+   * @param mistaken is called for each address that leads to another server
    */
-  async replicas(missed: (name: string, reason: string) => void): Promise<TribNode[]> {
+  async replicas(missed: (name: string, reason: string) => void, mistaken: (name: string) => void): Promise<TribNode[]> {
     const found: TribNode[] = []
     const known = new Set([this.name])
     const due = (await roleOf(this.node)).replicas.map(({ address }) => address)
@@ -105,6 +114,11 @@ export class LiveSource {
         refuseForeign([this.place, ...(this.place.sentinels?.addresses ?? [])], address)
         const replica = await TribNode.connect(address, this.access.servers)
         found.push(replica)
+        if (!(await belongsWith(replica, [this.node, ...found.slice(0, -1)]))) {
+          found.pop()!.close()
+          mistaken(name)
+          continue
+        }
         due.push(...(await roleOf(replica)).replicas.map((one) => one.address))
       } catch (error) {
         if (!(error instanceof ConnectFailure)) throw error
@@ -117,6 +131,10 @@ export class LiveSource {
   close(): void {
     this.node.close()
     this.feed.close()
+  }
+
+  private remember(addresses: readonly NodeAddress[]): void {
+    for (const address of addresses) this.known.set(formatAddress(address), address)
   }
 }
 

@@ -263,7 +263,8 @@ describe('a key that the cluster has of its own', () => {
 describe('the switch-over', () => {
   it('copies the last changes, locks the replicas and theirs, and lets the writes go', async () => {
     source.info = replicasInfo(7002)
-    replica.info = replicasInfo(7001, 7002, 7003)
+    replica.info = `${replicaInfo(7001)}\r\n${replicasInfo(7001, 7002, 7003)}`
+    third.info = replicaInfo(7002)
     const lockedThen: unknown[] = []
     source.next(/^CLIENT UNPAUSE$/, () => lockedThen.push(...locks()))
     atLastMoment(() => write(A, 'last'))
@@ -273,6 +274,7 @@ describe('the switch-over', () => {
 
   it('warns of replicas that it cannot reach, and of servers that will forget their lock', async () => {
     source.info = `${replicasInfo(7002, 7003)}\r\nslave2:ip=${UNDIALLED_HOST},port=7004`
+    replica.info = third.info = replicaInfo(7001)
     for (const node of [source, third]) node.next(/^CONFIG REWRITE/, NO)
     third.next(/^CONFIG SET/, NO)
     await run()
@@ -324,6 +326,7 @@ describe('a switch-over that takes long', () => {
 
   it('gives up with the last reason, and remembers settings that a server did not take back', async () => {
     source.info = replicasInfo(7002)
+    replica.info = replicaInfo(7001)
     atLastMoment(() => {
       source.tell('invalidate', null)
       replica.isDown = true
