@@ -1,4 +1,4 @@
-import { hasRightChecksum } from '../../engine/replication/rdb/dump-payload.ts'
+import { hasRightChecksum } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
 import { whatIsThere } from '../safe-deletion.ts'

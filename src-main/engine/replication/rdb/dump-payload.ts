@@ -9,11 +9,8 @@ import { EXPIRING_HASH_RDB_VERSION, writeExpiringHash } from './expiring-hash.ts
 import { readObject } from './object-reader.ts'
 import { isReadableVersion, OBJECT_TYPE, objectTypeOf, RDB_VERSION } from './object-type.ts'
 import { writeObject } from './object-writer.ts'
+import { FOOTER_BYTES, hasRightChecksum } from './payload-facts.ts'
 import { corrupt } from './rdb-format-error.ts'
-
-const VERSION_BYTES = 2
-const CHECKSUM_BYTES = 8
-const FOOTER_BYTES = VERSION_BYTES + CHECKSUM_BYTES
 
 /** A value as DUMP returns it: type, value, RDB version (2 bytes), CRC-64 of everything before it (createDumpPayload). */
 export function encodeDumpPayload(value: Value): Buffer {
@@ -46,12 +43,6 @@ export function isIntactDumpPayload(payload: Buffer, { trustsChecksum = false } 
   const footer = payload.length - FOOTER_BYTES
   if (!isReadableVersion(payload.readUInt16LE(footer))) return false
   return trustsChecksum || hasRightChecksum(payload)
-}
-
-/** Whether a payload of any version ends with the checksum of what comes before. */
-export function hasRightChecksum(payload: Buffer): boolean {
-  const end = payload.length - CHECKSUM_BYTES
-  return payload.length >= FOOTER_BYTES && payload.readBigUInt64LE(end) === crc64(payload.subarray(0, end))
 }
 
 /**

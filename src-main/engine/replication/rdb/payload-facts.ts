@@ -1,6 +1,7 @@
 import type { Bytes } from '../../bytes.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { ByteSource } from './byte-source.ts'
+import { crc64 } from './crc64.ts'
 import { readObject } from './object-reader.ts'
 import { OBJECT_TYPE as TYPE, objectTypeOf } from './object-type.ts'
 import { RdbFormatError } from './rdb-format-error.ts'
@@ -27,6 +28,13 @@ const MODULE_HEAD_BYTES = 10
 
 /** After the value: the version in two bytes, and a checksum. */
 export const FOOTER_BYTES = 10
+const CHECKSUM_BYTES = 8
+
+/** Whether a payload of any version ends with the checksum of what comes before. */
+export function hasRightChecksum(payload: Buffer): boolean {
+  const end = payload.length - CHECKSUM_BYTES
+  return payload.length >= FOOTER_BYTES && payload.readBigUInt64LE(end) === crc64(payload.subarray(0, end))
+}
 
 /** The version of RDB in which a payload is written. */
 export function versionOf(dump: Bytes): number {
