@@ -1,7 +1,7 @@
 import { formatAddress } from '../explorer/address.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { KeyOwners } from './backup/key-owners.ts'
-import { loadCluster, type ClusterView } from './cluster-view.ts'
+import { loadCluster, type ClusterView, type LoadedNode } from './cluster-view.ts'
 import type { TribEvent, TribListener } from './event.ts'
 import { readNewcomers } from './newcomers.ts'
 import { plannedNodes } from './operation/cluster-plan-view.ts'
@@ -15,6 +15,7 @@ import { moveSteps } from './plan/move-steps.ts'
 import type { SlotMove } from './plan/plan-primary.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import type { NodeTimeoutStep, Step } from './plan/step.ts'
+import { claimsOf } from './preflight/changed-slots.ts'
 import { preflightIncoming } from './preflight/incoming-steps.ts'
 import type { Preflight } from './preflight/moves.ts'
 import { preflightNewReplicas } from './preflight/new-replicas.ts'
@@ -33,6 +34,7 @@ import { chooseWay } from './mover/move-way.ts'
 import { refuseSharedShardIds } from './shard-ids.ts'
 import { reportCheck, type ReportOptions } from './subcommands/check.ts'
 import { asRefusal, connectAll, type TribAccess } from './trib-node.ts'
+import { unlessGone } from './verify/holders.ts'
 import { greatest } from '../engine/extremes.ts'
 
 /** What every subcommand that changes a cluster needs. */
@@ -179,7 +181,7 @@ export interface PlannedChange {
  * @throws TribRefusal
  */
 export async function carryOut(view: ClusterView, change: PlannedChange, request: ChangeRequest): Promise<ChangeOutcome> {
-  const plan: OperationPlan = { version: 1, kind: change.kind, nodes: [...plannedNodes(view), ...(change.newcomers ?? [])], steps: change.steps }
+  const plan: OperationPlan = { version: 1, kind: change.kind, nodes: [...plannedNodes(view), ...(change.newcomers ?? [])], steps: change.steps, ...(change.kind === 'fix' && { claims: claimsOf(change.steps, await freshViews(view)) }) }
   await preflightMembers(plan, view, request)
   request.savePlan?.(plan)
   if (plan.steps.length === 0) return 'nothing-to-do'
@@ -190,6 +192,11 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
   if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
   await runOperation(plan, request)
   return 'done'
+}
+
+/** Earlier repairs of the same run may have changed the slots since the view was loaded. */
+async function freshViews({ loaded }: ClusterView): Promise<LoadedNode[]> {
+  return Promise.all(loaded.map(async (member) => ({ ...member, ...(await unlessGone(() => member.node.view())) })))
 }
 
 async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {

@@ -53,6 +53,8 @@ export interface RunRequest extends TribAccess, JournalPlace {
   readonly askSwitchOver?: (() => Promise<boolean | undefined>) | undefined
   /** For resume: go on without the keys that the verification found missing. */
   readonly acceptsMissingKeys?: boolean | undefined
+  /** For a repair: more follow, and the caller verifies them as a whole. */
+  readonly isOneOfSeries?: boolean | undefined
 }
 
 /**
@@ -67,7 +69,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
     // Its warnings were shown with the plan.
     const { keyByKey } = await preflightOperation(plan, 'forward', context)
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(plan, 'forward'), context)
-    await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false }, 'done', { ...context, keyByKey }, async (checked) => {
+    await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, keyByKey }, async (checked) => {
       const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
       request.onEvent({ kind: 'journal', operationId, path: journal.path })
       await closing(journal, () => new Executor(plan.steps, journal, checked).run())
@@ -102,11 +104,11 @@ export async function resumeOperation(operationId: string, request: RunRequest):
   const { header } = resumable(operationId, folder)
   await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = resumable(operationId, folder)
-    refuseOvertakenImport(past, () => listAllJournals(request))
+    refuseOvertakenImport(past, () => listAllJournals(request), request.journalFolder)
     if (past.isRollingBack) await refuseHalfUndone(past, context)
     const found = await noting(folder, operationId, () => preflightResume(past, context))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
-    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true }, 'done', { ...context, ...found }, async (checked) => {
+    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, ...found }, async (checked) => {
       const moveRefusal = (await noting(folder, operationId, () => lossInMovedSlots(past, checked))) ?? checked.moveRefusal
       const { journal } = Journal.reopen(folder, operationId)
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
@@ -125,7 +127,7 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   const { header } = reversible(operationId, folder)
   await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = reversible(operationId, folder)
-    refuseOvertakenImport(past, () => listAllJournals(request))
+    refuseOvertakenImport(past, () => listAllJournals(request), request.journalFolder)
     await refuseRemovingUsedNodes(past, context)
     const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)

@@ -1,3 +1,4 @@
+import type { SlotRange } from './allocate-slots.ts'
 import type { Step } from './step.ts'
 
 export type OperationKind = 'create' | 'reshard' | 'rebalance' | 'add-node' | 'del-node' | 'fix' | 'import' | 'failover' | 'forget' | 'replicate' | 'grow' | 'shrink' | 'restore' | 'set-timeout' | 'restart'
@@ -14,10 +15,19 @@ export interface PlannedNode {
   readonly primaryId?: string | undefined
 }
 
+/** What a primary had to do with the slots of a repair when that was planned. */
+export interface SlotClaim {
+  readonly nodeId: string
+  readonly served: readonly SlotRange[]
+  readonly imported: readonly SlotRange[]
+}
+
 /** A whole operation as plain data. It can be shown, saved with --plan-out, and carried out later. */
 export interface OperationPlan {
   readonly version: 1
   readonly kind: OperationKind
   readonly nodes: readonly PlannedNode[]
   readonly steps: readonly Step[]
+  /** Only repairs have them. Earlier releases did not write them. */
+  readonly claims?: readonly SlotClaim[] | undefined
 }

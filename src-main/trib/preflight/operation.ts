@@ -12,6 +12,8 @@ import { slotsOf } from '../plan/slot-ranges.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
+import { slotsOfStep } from '../verify/scope.ts'
+import { refuseChangedSlots } from './changed-slots.ts'
 import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
 import { refuseOpenSlots } from './open-slots.ts'
 import { mayEndangerCopies, refuseEndangeredCopies } from './replica-copies.ts'
@@ -28,8 +30,9 @@ type RunAccess = TribAccess & Pick<OperationContext, 'onEvent'> & { readonly sig
  */
 export async function preflightOperation(plan: OperationPlan, direction: 'forward' | 'back', context: OperationContext, past?: JournalState): Promise<Preflight> {
   const left = { kind: plan.kind, steps: plan.steps.filter((_, index) => !isBehind(index, direction, past)) }
-  const members = mayEndangerCopies(left) ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
+  const members = mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0) ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
   await refuseEndangeredCopies(left, members, past === undefined)
+  refuseChangedSlots(plan, direction === 'back' ? left.steps.filter((step) => past?.begun.has(plan.steps.indexOf(step))) : left.steps, direction, members)
   // A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round.
   if (plan.kind === 'fix') return { keyByKey: new Map(plan.steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : [])).map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [] }
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))

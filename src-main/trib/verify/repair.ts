@@ -28,7 +28,7 @@ export async function verifyingRepair<R extends ChangeRequest, T extends { reado
       if (event.kind !== 'verified') request.onEvent(event)
       else if (!event.isComplete) doubted.push(event)
     }
-    const result = await repair({ ...request, onEvent })
+    const result = await repair({ ...request, onEvent, isOneOfSeries: true })
     if (operationIds.length === 0) return result
     const { evidence, verdict } = await comparison.compareAll(result.refusals.length === 0 ? 'none' : 'any')
     if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))

@@ -32,7 +32,7 @@ export function scopeOf({ kind, nodes, steps }: OperationPlan): VerifiedScope | 
   return { ...scope, nodeIds: moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId]), sampledSlots: moves.flatMap(slotsOfStep) }
 }
 
-function slotsOfStep(step: Step): number[] {
+export function slotsOfStep(step: Step): number[] {
   if ('ranges' in step) return slotsOf(step.ranges)
   return 'slot' in step ? [step.slot] : []
 }

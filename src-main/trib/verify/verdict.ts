@@ -90,10 +90,12 @@ function shortfallsOf(before: Snapshot, after: Snapshot, missing: readonly Sampl
 }
 
 /** A node that gives up its claim to a slot may hide its keys of it, until the next repair fetches them. */
-function withoutNewlyHidden(shortfalls: Map<number, number>, { before, after, strays }: Evidence): Map<number, number> {
-  if (strays !== 'any') return shortfalls
-  const hidden = sumOf(after.nodes.map(({ nodeId, hiddenCount }) => Math.max(0, hiddenCount - (before.nodes.find((node) => node.nodeId === nodeId)?.hiddenCount ?? hiddenCount))))
-  return sumOf([...shortfalls.values()]) <= hidden ? new Map<number, number>() : shortfalls
+function withoutNewlyHidden(shortfalls: Map<number, number>, evidence: Evidence): Map<number, number> {
+  return evidence.strays === 'any' && sumOf([...shortfalls.values()]) <= newlyHiddenCount(evidence) ? new Map<number, number>() : shortfalls
+}
+
+export function newlyHiddenCount({ before, after }: Evidence): number {
+  return sumOf(after.nodes.map(({ nodeId, hiddenCount }) => Math.max(0, hiddenCount - (before.nodes.find((node) => node.nodeId === nodeId)?.hiddenCount ?? hiddenCount))))
 }
 
 function strandedKeys({ before, after, strays }: Evidence): number {

@@ -21,7 +21,7 @@ import { openSlotWarnings } from './left-open.ts'
 import { receiverWarnings } from './receivers.ts'
 import { changeWarnings, disturbanceLines, failureLines, failureReport, verifiedOf } from './report.ts'
 import { scopeOf, type VerifiedScope } from './scope.ts'
-import { isDisturbed } from './verdict.ts'
+import { isDisturbed, newlyHiddenCount } from './verdict.ts'
 
 export interface VerificationRequest {
   readonly plan: OperationPlan
@@ -30,6 +30,8 @@ export interface VerificationRequest {
   readonly folder: string
   /** Whether to go on if keys that an earlier verification found missing are still missing. */
   readonly acceptsMissingKeys: boolean
+  /** More repairs follow, and the caller verifies them as a whole. */
+  readonly isOneOfSeries?: boolean | undefined
 }
 
 /**
@@ -183,6 +185,8 @@ class Verification implements OperationVerification {
     for (const text of await receiverWarnings(compared.evidence, this.context)) this.doubt(text)
     for (const text of [...changeWarnings(compared.evidence), ...(await openSlotWarnings(this.scope, this.context))]) this.doubt(text)
     if (compared.verdict.outcome === 'unsure') for (const text of disturbanceLines(compared.evidence)) this.doubt(text)
+    const hiddenCount = this.request.plan.kind === 'fix' && this.request.isOneOfSeries !== true ? newlyHiddenCount(compared.evidence) : 0
+    if (hiddenCount > 0) this.doubt(`No client can reach ${counted(hiddenCount, 'key')} now. slotscope trib fix brings them to the nodes that serve their slots.`)
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return { ...verified, isComplete: verified.isComplete && !this.hasDoubts && this.arrived?.isComplete !== false, ...(this.arrived && { arrived: this.arrived }) }
   }

@@ -8,6 +8,8 @@ import { fill, withServer } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `{b}${i}`)
+/** That of the names. */
+const SLOT = 3300
 const library = (name: string): string => `#!lua name=${name}\nredis.register_function('${name}', function() return 1 end)`
 
 /** An add-node that has failed, because the node had a library of its own. */
@@ -47,6 +49,50 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that were put to another use')
     const { code, stderr } = await cluster.trib('rollback', growing.operation!)
     expect([code, stderr]).toEqual([1, expect.stringContaining('stays in the cluster: 5000')])
     expectSuccess(await cluster.trib('check', cluster.address(0)))
+  })
+
+  it('takes no slot from the node that has got it since, as a repair or its saved plan', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    const [importer, heir, path] = [cluster.nodes[1]!, cluster.nodes[2]!, join(cluster.journalFolder, 'plan.json')]
+    await fill(source, NAMES, 'value')
+    await importer.call('cluster', 'setslot', SLOT, 'importing', cluster.ids[0]!)
+    await cluster.trib('fix', cluster.address(0), '--dry-run', '--plan-out', path)
+    await importer.call('asking')
+    await importer.call('set', NAMES[0]!, 'stray')
+    const operation = operationIn((await cluster.trib('fix', cluster.address(0), '--yes')).stdout)
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes', '--replace'))
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[2]!, '--ranges', String(SLOT), '--yes'))
+    for (const command of [['resume', operation], ['rollback', operation], ['fix', cluster.address(0), '--yes', '--plan', path]]) {
+      expect(await cluster.trib(...command)).toMatchObject({ code: 1, stderr: expect.stringContaining('This repair is out of date') as string })
+    }
+    expect(await heir.call('exists', ...NAMES)).toBe(NAMES.length)
+  })
+
+  it('hands no slot over that is half moved to a third node', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    const third = cluster.nodes[2]!
+    await fill(source, NAMES, 'value')
+    await source.call('acl', 'setuser', 'default', '-cluster|setslot')
+    const operation = operationIn((await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', String(SLOT), '--yes', '--pipeline', '10')).stderr)
+    await source.call('acl', 'setuser', 'default', '+cluster|setslot')
+    await cluster.nodes[1]!.call('cluster', 'setslot', SLOT, 'stable')
+    await third.call('cluster', 'setslot', SLOT, 'importing', cluster.ids[0]!)
+    await source.call('cluster', 'setslot', SLOT, 'migrating', cluster.ids[2]!)
+    await source.call('migrate', '127.0.0.1', third.port, '', 0, 5000, 'keys', ...NAMES.slice(0, 40))
+    expect(await cluster.trib('resume', operation)).toMatchObject({ code: 1, stderr: expect.stringContaining(`${cluster.address(2)} is importing it`) as string })
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
+    expect(await third.call('exists', ...NAMES)).toBe(NAMES.length)
+  })
+
+  it('does not delete the keys of a later import that names its source differently', async () => {
+    const { cluster, server, live } = await withServer()
+    await fill(server, NAMES, 'value')
+    const first = live()
+    await first.says('now follows')
+    await first.end('SIGINT')
+    expectSuccess(await cluster.trib('import', cluster.address(0), '--from', `localhost:${server.port}`, '--copy', '--replace', '--yes'))
+    const { code, stderr } = await cluster.trib('rollback', first.operation!)
+    expect([code, stderr, await sizesOf(cluster.nodes[0]!)]).toEqual([1, expect.stringContaining('has overwritten keys since'), [100]])
   })
 
   it('does not delete the keys of a later import', async () => {
