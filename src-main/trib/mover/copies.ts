@@ -31,12 +31,14 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
   const holderId = await presentPrimary(copied.nodeId, context)
   const holder = await context.nodes.get(holderId)
   const named = new Set(slotsOf(copied.ranges))
-  if (holderId !== ownerId && (holderId !== copied.nodeId || (await hasBeenReplica(holder, copied)))) await importAgain(holder, ownerId, [...named])
+  if (holderId !== ownerId && (holderId !== copied.nodeId || (await hasBeenReplica(holder, copied)))) {
+    await importAgain(holder, ownerId, await stillAt(await context.nodes.get(ownerId), [...named]))
+  }
   const { myself } = await holder.view()
   const byOwner = Map.groupBy(myself.importing.filter(({ slot }) => named.has(slot)), ({ fromNodeId }) => fromNodeId)
   for (const [ownerId, importing] of byOwner) {
     const owner = await context.nodes.get(await presentPrimary(ownerId, context))
-    const slots = importing.map(({ slot }) => slot)
+    const slots = await stillAt(owner, importing.map(({ slot }) => slot))
     const counts = await countSelected(holder, slots)
     const left = slots.filter((_, i) => counts[i]! > 0)
     const keys = await keysInSlots(holder, left, left.map((slot) => counts[slots.indexOf(slot)]! + MORE_KEYS))
@@ -71,6 +73,13 @@ export async function reopenAtSuccessor({ sourceId, targetId }: Pick<SlotMove, '
   const copies = new LeftCopies(holder, owner, context)
   await copies.settleOpened(keys.flat(), targetId)
   return copies.splits
+}
+
+/** Others may have given a slot to a third node since. Nothing tells copies of its keys then, and a repair brings them to that node. */
+async function stillAt(owner: TribNode, slots: readonly number[]): Promise<number[]> {
+  const { myself } = await owner.view()
+  const own = new Set([...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)])
+  return slots.filter((slot) => own.has(slot))
 }
 
 /** For `CopiesMark.holderHistory`. @throws ConnectFailure */
