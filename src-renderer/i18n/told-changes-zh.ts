@@ -45,6 +45,7 @@ const WAYS: readonly Rule[] = [
   [/^This user may not ask (\S+) how much room it has\..*$/s, (node) => `此用户无权查询 ${node} 的剩余空间。如果它已满并会淘汰键，键将会丢失。`],
   [/^This user may not list function libraries\. Any that only (\S+) has.*$/, (node) => `此用户无权列出函数库。只有 ${node} 才有的函数库会随它的最后一个槽一起丢失。`],
   [/^This user may not list function libraries.*$/, '此用户无权列出函数库，而原子迁移可能会替换其中一些。'],
+  [/^(\S+) may leave arriving keys out of its AOF \(this user.*$/, (node) => `${node} 的 AOF 可能会漏掉迁入的键（此用户无权读取 aof-use-rdb-preamble）。`],
   [/^(\S+) may leave arriving keys out of its AOF.*$/, (node) => `${node} 的 AOF 可能会漏掉迁入的键（aof-use-rdb-preamble no）。`],
   [/^The clock of (\S+) is (.+?) (ahead of|behind) that of (\S+)\.(?: Keys move.*)?$/, (target, time, way, source) => `${target} 的时钟比 ${source} ${way === 'behind' ? '慢' : '快'} ${time}。键将逐个迁移，以保留其剩余生存时间。`],
   [/^The clock of (\S+) is (.+?) ahead of that of (\S+)\. As a master.*$/, (replica, time, primary) => `${replica} 的时钟比 ${primary} 快 ${time}。成为主节点后，它会让键提前过期。`],

@@ -1,5 +1,6 @@
 import { refuseMissingDatabases } from '../databases.ts'
 import { librariesIfListed, notIn } from '../function-libraries.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -89,7 +90,9 @@ async function checkWrites({ source, target }: ComingMove): Promise<Finding> {
 async function checkAof({ source, target, targetReplicas }: ComingMove): Promise<Finding> {
   if ((await commonDialect(source, target)) !== 'valkey') return {}
   for (const node of [target, ...targetReplicas]) {
-    if ((await settingOf(node, 'aof-use-rdb-preamble')) === 'no' && (await settingOf(node, 'appendonly')) === 'yes') return { obstacle: `${node.name} may leave arriving keys out of its AOF (aof-use-rdb-preamble no).` }
+    const preamble = await settingOf(node, 'aof-use-rdb-preamble')
+    if (preamble === 'yes' || (await settingOf(node, 'appendonly')) === 'no' || (await infoOf(node, 'persistence')).get('aof_enabled') === '0') continue
+    return { obstacle: `${node.name} may leave arriving keys out of its AOF (${preamble === undefined ? 'this user may not read aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}).` }
   }
   return {}
 }

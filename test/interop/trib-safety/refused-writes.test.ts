@@ -33,12 +33,13 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT))('a target that would refuse wh
   })
 })
 
-it.skipIf(isKindMissing('valkey-9', WHAT))('a target whose AOF would leave out an atomic import gets its keys one by one', async () => {
+it.skipIf(isKindMissing('valkey-9', WHAT)).each(['+config', '-config'])('a target whose AOF would leave out an atomic import gets its keys one by one (%s)', async (rule) => {
   const { cluster, source, target } = await threePrimaries('valkey-9')
   await writeMixed(source, namesIn(100, 300))
   await target.call('config', 'set', 'aof-use-rdb-preamble', 'no', 'appendonly', 'yes')
+  await target.call('acl', 'setuser', 'default', rule)
   const reshard = ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-99', '--yes']
-  expect(await cluster.trib(...reshard, '--migration', 'atomic')).toMatchObject({ code: 1, stderr: expect.stringContaining('aof-use-rdb-preamble no') })
+  expect(await cluster.trib(...reshard, '--migration', 'atomic')).toMatchObject({ code: 1, stderr: expect.stringContaining('out of its AOF') })
   expectSuccess(await cluster.trib(...reshard))
   expect([await sizesOf(source, target), await source.call('cluster', 'getslotmigrations')]).toEqual([[0, 300], []])
 })
