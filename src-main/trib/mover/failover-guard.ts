@@ -14,6 +14,8 @@ const CONFIRMED_MS = 500
 const SAVE_AFTER_MS = 500
 const POLL_MS = 10
 const DEFAULT_NODE_TIMEOUT_MS = 15_000
+/** For a node that doesn't tell its own. An election adds half a second or more, so this also covers somewhat shorter ones. */
+const SHORT_NODE_TIMEOUT_MS = 2000
 /** One write of MIGRATE commands may block the source for this share of the node timeout. Until then nobody has replaced the target. */
 const BLOCKING_SHARE = 0.75
 /** A key that is not a big one takes less than this share of the node timeout. */
@@ -68,7 +70,9 @@ export class FailoverGuard {
     const view = await target.view()
     const replicas = await ReplicaWatch.of(target, view, context.nodes)
     const nodeTimeoutMs = replicas.replicaIds.length === 0 ? undefined : await nodeTimeoutMsOf(target)
-    return new FailoverGuard(target, view.myself.nodeId, replicas, nodeTimeoutMs ?? DEFAULT_NODE_TIMEOUT_MS, context)
+    const { migrateTimeoutMs, moveBigKeys } = context.settings
+    const wantsLonger = moveBigKeys || migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
+    return new FailoverGuard(target, view.myself.nodeId, replicas, nodeTimeoutMs ?? (wantsLonger ? DEFAULT_NODE_TIMEOUT_MS : SHORT_NODE_TIMEOUT_MS), context)
   }
 
   /** Call it when the target has keys that their source deletes. */

@@ -75,3 +75,14 @@ it.skipIf(!has('valkey-9'))('a replica that hangs while its primary takes a slot
   await until('it has taken over', async () => (await replica.text('info', 'replication')).includes('role:master'))
   expect([code, await sizesOf(replica)]).toEqual([1, [6000]])
 })
+
+it.skipIf(!has('redis-7.4'))('MIGRATE waits only briefly for a target with a replica if this user may not read the node timeout', async () => {
+  const { cluster, target } = await fivePrimaries('redis-7.4')
+  const source = cluster.nodes[0]!
+  await fillSlots(source, [0], 30)
+  await source.call('config', 'set', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000)
+  await target.call('acl', 'setuser', 'default', '-config')
+  expectSuccess(await cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0', '--yes', '--pipeline', '5'))
+  const commands = ((await source.call('slowlog', 'get', 10_000)) as [number, number, number, string[]][]).map((entry) => entry[3])
+  expect([...new Set(commands.filter(([name]) => name === 'MIGRATE').map((words) => words[5]))]).toEqual(['1500'])
+})
