@@ -6,7 +6,7 @@ import { waitFor } from '../../operation/wait-joined.ts'
 import { TribNode } from '../../trib-node.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
-import { belongsWith, promotedReplicas, rivalWarning } from '../source-replicas.ts'
+import { belongsWith, promotedReplicas, rivalWarning, strangerWarning } from '../source-replicas.ts'
 import { ChangeFeed } from './change-feed.ts'
 import { findPrimary, refuseForeign, roleOf, watchedReplicas, type SourceAccess } from './find-source.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
@@ -99,9 +99,9 @@ export class LiveSource {
   /**
    * The replicas, and the replicas of these. Close them after use.
    * @param missed is called for each that can't be reached
-   * @param mistaken is called for each address that leads to another server
+   * @param mistaken gets a warning for each address that leads to another server
    */
-  async replicas(missed: (name: string, reason: string) => void, mistaken: (name: string) => void): Promise<TribNode[]> {
+  async replicas(missed: (name: string, reason: string) => void, mistaken: (warning: string) => void): Promise<TribNode[]> {
     const found: TribNode[] = []
     const known = new Set([this.name])
     const due = (await roleOf(this.node)).replicas.map(({ address }) => address)
@@ -115,8 +115,10 @@ export class LiveSource {
         const replica = await TribNode.connect(address, this.access.servers)
         found.push(replica)
         if (!(await belongsWith(replica, [this.node, ...found.slice(0, -1)]))) {
+          // One that sentinels name may be a replaced primary that has restarted, and still has clients.
+          const isRival = this.place.sentinels !== undefined && (await roleOf(replica)).primary === undefined
           found.pop()!.close()
-          mistaken(name)
+          mistaken(isRival ? rivalWarning(name) : strangerWarning(name, this.name))
           continue
         }
         due.push(...(await roleOf(replica)).replicas.map((one) => one.address))

@@ -41,7 +41,7 @@ export async function switchOver(parts: SwitchOverParts, limitMs: number): Promi
   const { source, record, context } = parts
   const replicas = await source.replicas(
     (name, reason) => context.onEvent({ kind: 'warning', text: `${name} can't be reached (${reason}). If it becomes the primary, it takes writes.` }),
-    (name) => context.verification?.doubt(`${name} is named as a replica of ${source.name}, but the server at that address has other data, and is left as it is. One of the old servers may still take writes.`),
+    (warning) => context.verification?.doubt(warning),
   )
   const servers = [source.node, ...replicas]
   try {
