@@ -66,6 +66,7 @@ describe('how slots will go', () => {
     for (const node of [first, second]) {
       node.commands.add('cluster|migrateslots')
       node.next(/^TIME/, ['1000', '0'], Infinity)
+      node.config.set('aof-use-rdb-preamble', 'yes')
     }
     const { lines, plan } = await plannedBy(cluster, `${RESHARD} --move-big-keys`)
     expect(lines).toContain('    127.0.0.1:7001 -> 127.0.0.1:7002: 2 slots as a whole, by CLUSTER MIGRATESLOTS')
