@@ -8,8 +8,8 @@ import { setEverySlot } from './slot-commands.ts'
 /**
  * Makes a node import its slots from the replicas that have taken the place of their primaries. It doesn't do so by itself: gossip leaves
  * importing slots alone, so the node knows no owner for them and says that the cluster is down, whichever slot it is asked for. Valkey 8
- * and later handle this themselves. The same goes for a source that has failed over and back. This doesn't wait for a replica that has yet
- * to take over; callers that need one wait before.
+ * and later handle this themselves. Redis 6.2 also loses the owner if a source has failed over and back. This doesn't wait for a replica
+ * that has yet to take over; callers that need one wait before.
  * @throws TribRefusal, ConnectFailure
  */
 export async function followSources(importerId: string, context: StepContext): Promise<void> {
