@@ -145,7 +145,7 @@ describe('a slot that somebody had moved half way', () => {
 })
 
 describe('an operation that lost its connection', () => {
-  const moments = [['before a slot is handed over', /^EVAL/], ['before the new owner knows', /SETSLOT \d+ NODE/], ['before copies are made', /RESTORE-ASKING/]] as const
+  const moments = [['before a slot is handed over', /^EVAL/], ['before the new owner knows', /SETSLOT \d+ NODE/], ['before copies are made', /RESTORE-ASKING (?!slotscope:probe)/]] as const
   const ways = [['resumed', resumeOperation], ['taken back', rollBackOperation]] as const
 
   it.each(moments.flatMap(([moment, command]) => ways.map(([way, end]) => ({ moment, command, way, end }))))('$moment is $way, and all keys are there', async ({ command, way, end }) => {

@@ -44,6 +44,11 @@ export async function refuseFullTarget(target: TribNode, slot: number): Promise<
   if (isLastingRefusal(error) && !error.includes('payload')) throw refuseTarget(target, error)
 }
 
+/** A server checks the user's rights first, so the target need not be importing the slot. @throws ConnectFailure */
+export async function forbidsRestoring(target: TribNode, slot: number): Promise<boolean> {
+  return /^NOPERM .*'restore-asking'/.test(await sendProbe(target, slot, ''))
+}
+
 async function sendProbe(target: TribNode, slot: number, dump: Bytes): Promise<Bytes> {
   const reply = await target.send(['RESTORE-ASKING', `slotscope:probe:{${tagOf(slot)}}`, '1', dump, 'ABSTTL'], PATIENT_MS)
   return reply.type === 'error' ? reply.message : ''

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { inEachDatabase } from '../databases.ts'
-import { countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
+import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
+import { forbidsRestoring } from '../mover/target-probe.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -27,7 +28,17 @@ export async function refuseForbiddenKeys(source: TribNode, target: TribNode, sl
 export async function refuseWithoutSelect(target: TribNode): Promise<void> {
   const reply = await target.send(['SELECT', String(target.database)])
   if (reply.type !== 'error' || !reply.message.startsWith('NOPERM')) return
-  throw new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not run SELECT at ${target.name}, which MIGRATE needs there.`, '      Give a user who may (+select).'])
+  throw lackOfRight('SELECT', target)
+}
+
+/** A move key by key would stop at its first key, with the slot open. @throws TribRefusal TARGET_REFUSES, ConnectFailure */
+export async function refuseWithoutRestore(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
+  if (slots.length === 0 || !(await forbidsRestoring(target, slots[0]!))) return
+  if ((await countKeys(source, slots)).some((count) => count > 0)) throw lackOfRight('RESTORE-ASKING', target)
+}
+
+function lackOfRight(command: string, target: TribNode): TribRefusal {
+  return new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not run ${command} at ${target.name}, which MIGRATE needs there.`, `      Give a user who may (+${command.toLowerCase()}).`])
 }
 
 async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[]): Promise<void> {

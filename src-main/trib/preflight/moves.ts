@@ -15,7 +15,7 @@ import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { durationText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
-import { refuseForbiddenKeys, refuseWithoutSelect } from './key-rights.ts'
+import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
@@ -116,6 +116,7 @@ async function checkDatabases({ source, target }: ComingMove, { migration }: Mov
 async function checkRights({ source, target, slots }: ComingMove, settings: MoveSettings): Promise<Finding> {
   if (whyAskedForKeys(settings) === undefined && (await commonDialect(source, target)) !== undefined) return {}
   await refuseWithoutSelect(target)
+  await refuseWithoutRestore(source, target, slots)
   await refuseForbiddenKeys(source, target, slots)
   return {}
 }

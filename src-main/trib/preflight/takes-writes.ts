@@ -14,13 +14,20 @@ export async function refuseWithoutDisk(target: TribNode): Promise<void> {
   if (reply.type === 'error' && reply.message.startsWith('MISCONF')) throw refuseTarget(target, reply.message)
 }
 
+interface ReplicaNeed {
+  readonly neededCount: number
+  /** This user may not read the setting, so `neededCount` is 1. */
+  readonly isAssumed: boolean
+  readonly goodCount: number | undefined
+}
+
 /** How many replicas a node needs to take writes (`min-replicas-to-write`), and how many it has. Undefined if it needs none. @throws ConnectFailure */
-export async function replicasToWrite(node: TribNode): Promise<{ readonly neededCount: number; readonly goodCount: number | undefined } | undefined> {
+export async function replicasToWrite(node: TribNode): Promise<ReplicaNeed | undefined> {
   const [info, needed] = await Promise.all([infoOf(node, 'replication'), settingOf(node, 'min-replicas-to-write')])
   const good = info.get('min_slaves_good_slaves')
   // INFO has the count only while the setting is in force.
   if (good === undefined && (info.size > 0 || needed === '0')) return undefined
-  return { neededCount: Number(needed ?? 1), goodCount: good === undefined ? undefined : Number(good) }
+  return { neededCount: Number(needed ?? 1), isAssumed: needed === undefined, goodCount: good === undefined ? undefined : Number(good) }
 }
 
 /** Warns of primaries that keep their slots, and will lack the replicas that they need to take writes. @throws ConnectFailure */
@@ -34,7 +41,9 @@ export async function tooFewReplicasWarnings({ steps }: OperationPlan, members: 
     const awayCount = leavingCount || Number(replicaIds.some((replicaId) => pausingIds.has(replicaId)))
     const needs = awayCount === 0 || slotRanges.length === 0 || leavingIds.has(nodeId) ? undefined : await replicasToWrite(node)
     if (needs === undefined || replicaIds.length - awayCount >= needs.neededCount) continue
-    warnings.push(`The shard of ${node.name} will refuse writes ${leavingCount > 0 ? 'afterwards' : 'during each restart'}: min-replicas-to-write is ${needs.neededCount}.`)
+    const when = leavingCount > 0 ? 'afterwards' : 'during each restart'
+    if (needs.isAssumed) warnings.push(`The shard of ${node.name} may refuse writes ${when}: this user may not read min-replicas-to-write.`)
+    else warnings.push(`The shard of ${node.name} will refuse writes ${when}: min-replicas-to-write is ${needs.neededCount}.`)
   }
   return warnings
 }

@@ -20,9 +20,11 @@ export async function clearFormerData(node: TribNode, context: Context): Promise
   if (wasNeverUsed || !(await isEmptyAndAlone(node))) return
   const isFlushed = await flushEmptyNode(node, context.onEvent)
   await replaceRdbFile(node, context)
+  const aofEnabled = (await infoOf(node, 'persistence')).get('aof_enabled')
   // Valkey 9 also writes the reset to its AOF, and would run it again at its next start.
-  if ((await infoOf(node, 'persistence')).get('aof_enabled') !== '1' || (await rewriteAof(node, context)) || isFlushed) return
-  context.onEvent({ kind: 'warning', text: `The AOF of ${node.name} may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
+  const isRewritten = aofEnabled === '1' && (await rewriteAof(node, context))
+  if (isFlushed || isRewritten || aofEnabled === '0' || (await settingOf(node, 'appendonly')) === 'no') return
+  context.onEvent({ kind: 'warning', text: `The AOF of ${node.name}, if it has one, may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
 }
 
 /** Then no client can write to it, either. @throws TribRefusal, ConnectFailure */
@@ -33,7 +35,7 @@ export async function isEmptyAndAlone(node: TribNode): Promise<boolean> {
 
 /** FLUSHALL saves only where there are save points. A replica writes an RDB file at a full sync all the same, and loads it when it starts. */
 async function replaceRdbFile(node: TribNode, { onEvent }: Context): Promise<void> {
-  if ((await settingOf(node, 'save')) !== '' || (await node.send(['SAVE'])).type !== 'error') return
+  if (((await settingOf(node, 'save')) ?? '') !== '' || (await node.send(['SAVE'])).type !== 'error') return
   onEvent({ kind: 'warning', text: `The RDB file of ${node.name}, if it has one, may still have keys from before its reset. Delete it before the node restarts.` })
 }
 

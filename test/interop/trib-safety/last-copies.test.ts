@@ -124,6 +124,14 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
   })
 
+  it('opens no slot for a user who may not run RESTORE-ASKING', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    await writeMixed(source, namesIn(2000, 500))
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-restore-asking')
+    expect(await cluster.trib(...reshard(cluster))).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run RESTORE-ASKING') })
+    expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
+  })
+
   it('keeps a replica that has the only copies, which may take over', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4', 1)
     const replica = cluster.nodes[3]!

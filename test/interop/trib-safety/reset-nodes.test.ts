@@ -39,7 +39,16 @@ for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
 }
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('the removal of a replica', () => {
-  it('leaves no keys in its RDB file without save points, and warns of min-replicas-to-write', async () => {
+  it('says what a user without @dangerous could neither clear nor read', async () => {
+    const { cluster } = await withReplica('redis-7.4')
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'some', 'on', '>secret', '~*', '&*', '+@all', '-@dangerous', '+cluster')
+    const { code, stdout } = await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!, '--user', 'some', '-a', 'secret')
+    expect(code).toBe(0)
+    for (const file of ['AOF', 'RDB file']) expect(stdout).toContain(`The ${file} of ${cluster.address(3)}, if it has one, may still have keys`)
+    expect(stdout).toContain('may refuse writes afterwards: this user may not read min-replicas-to-write')
+  })
+
+  it.each(['+config', '-config'])('leaves no keys in its RDB file without save points, and warns of min-replicas-to-write (%s)', async (rule) => {
     const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
     onTestFinished(() => cluster.stop())
     const [primary, replica] = [cluster.nodes[0]!, await replicaOf(cluster, 0)]
@@ -47,6 +56,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('the removal of a replica', ()
     await until('the replica has the key', async () => (await replica.call('dbsize')) === 1)
     await replica.call('config', 'set', 'save', '')
     await replica.call('save')
+    await replica.call('acl', 'setuser', 'default', rule)
     await primary.call('config', 'set', 'min-replicas-to-write', 1)
     expect((await cluster.trib('restart', cluster.address(0), '--dry-run')).stdout).toContain('will refuse writes during each restart')
     expect((await cluster.trib('del-node', cluster.address(0), await replica.text('cluster', 'myid'))).stdout).toContain(`The shard of ${cluster.address(0)} will refuse writes afterwards`)
