@@ -66,6 +66,7 @@ const WARNINGS: readonly Rule[] = [
   [/^These ACL users of (\S+) are not as they were before its restart: (.+)\.$/, (node, names) => `${node} 上的这些 ACL 用户与重启前不同：${names}。`],
   [/^These ACL users differ between (\S+) and (\S+): (.+)\. Nodes don't share users.*$/, (node, other, names) => `${node} 与 ${other} 上的这些 ACL 用户不同：${names}。节点之间不共享用户，客户端在该节点上可能被拒绝，也可能获得更多权限。`],
   [/^The cluster has other values than (\S+) for (\d+) of its keys\..* To bring them back: (.+)$/, (source, count, command) => `集群中有 ${count} 个键的值与 ${source} 不同。这些值可能更新，因此已保存。恢复命令：${command}`],
+  [/^This user may not run INFO at (\S+), so the import would not notice SWAPDB.*$/, (source) => `此用户无权在 ${source} 上执行 INFO，因此导入无法发现那里的 SWAPDB，可能会遗漏键。`],
   [/^(\S+) may have lost writes in a restart, a flush or a failover\.$/, (source) => `${source} 可能在重启、清空或故障转移中丢失了写入。`],
   [/^(\S+) is a replica\. Its primary (\S+) is copied, and.*$/, (replica, primary) => `${replica} 是副本。将复制它的主节点 ${primary}，切换后该主节点不再接受写入。`],
   [/^(\S+) has newer writes than the files beside it, and restore does not read it\.$/, (name) => `${name} 含有比旁边的文件更新的写入，恢复时不会读取它。`],

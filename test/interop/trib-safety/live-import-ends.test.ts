@@ -59,6 +59,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect([await running.end(), running.output]).toEqual([0, expect.stringMatching(/keys that were deleted may be back.*Not fully verified/s)])
   })
 
+  it('is not called verified if this user cannot see that databases were swapped', async () => {
+    const { server, live } = await withServer()
+    for (const command of [['select', 1], ['set', 'b', 'newer'], ['select', 0], ['set', 'b', 'older'], ['acl', 'setuser', 'default', '-info']]) await server.call(...command)
+    const running = live()
+    await running.says('now follows')
+    expect(running.output).toContain('would not notice SWAPDB')
+    await server.call('swapdb', 0, 1)
+    running.answer('yes')
+    expect([await running.end(), running.output]).toEqual([0, expect.stringContaining('Not fully verified')])
+  })
+
   it('saves its copies before a rollback to a source that was emptied and used again', async () => {
     const { cluster, server, from } = await withServer()
     await server.call('set', 'b', 'production')

@@ -16,7 +16,7 @@ import { FollowMeter } from './follow-meter.ts'
 import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
-import { takenLines, type SwitchedEnd } from './live-words.ts'
+import { takenLines, type SwitchedEnd, unseenSwapWarning } from './live-words.ts'
 import { doubtScripts, refuseRunningScripts } from './script-calls.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
 import { switchOver, type SwitchOverEnd } from './switch-over.ts'
@@ -245,6 +245,7 @@ export class LiveImport {
   private async lookAtAll(): Promise<void> {
     const { source, context, copier } = this
     this.silentCalls = await countSilentCalls(source.node)
+    if (this.silentCalls === undefined) context.verification?.doubtForGood(unseenSwapWarning(source.name))
     await this.cluster.hasChanged()
     await context.verification?.watchServer(source.node)
     await this.refuseEmptied()

@@ -24,6 +24,10 @@ export function lostWritesWarning(source: string): string {
   return `${source} may have lost writes in a restart, a flush or a failover.`
 }
 
+export function unseenSwapWarning(source: string): string {
+  return `This user may not run INFO at ${source}, so the import would not notice SWAPDB there, and could miss keys.`
+}
+
 export function rewriteWarning(source: string): string {
   return `At the switch-over, ${source} and its replicas rewrite their configuration files (CONFIG REWRITE), so that they refuse writes after a restart, too. That saves their users and passwords there, which then count instead of requirepass, and may make the files readable by all.`
 }
