@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import { inEachDatabase } from '../databases.ts'
 import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
@@ -38,7 +39,7 @@ export async function refuseWithoutRestore(source: TribNode, target: TribNode, s
 }
 
 function lackOfRight(command: string, target: TribNode): TribRefusal {
-  return new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not run ${command} at ${target.name}, which MIGRATE needs there.`, `      Give a user who may (+${command.toLowerCase()}).`])
+  return new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not run ${command} at ${target.name}, which MIGRATE needs there.`, `      Give a user who may (+${asciiLower(command)}).`])
 }
 
 async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[]): Promise<void> {
