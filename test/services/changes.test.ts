@@ -81,7 +81,9 @@ describe('changes of a cluster, over the bridge', () => {
     expect((await page.value('trib.log', { changeId: begun.changeId })).lines.filter((line) => line.startsWith('Moving slot'))).toHaveLength(100)
     expect(done).toMatchObject({ operationKind: 'reshard', lanes: [], endedAtMs: expect.any(Number) as number })
     const { lines } = await page.value('trib.record', { connectionId, operationId: done.operationId! })
-    expect(lines[0]).toMatch(/^\S+Z Step 1 of 1: move 100 slots from /)
+    const [preflightProbe, firstStep] = lines
+    expect(preflightProbe).toMatch(/^\S+Z \S+> RESTORE-ASKING: 1 key$/)
+    expect(firstStep).toMatch(/^\S+Z Step 1 of 1: move 100 slots from /)
     expect(lines.join('\n')).toMatch(/> CLUSTER SETSLOT 0-\d+ IMPORTING [0-9a-f]{40}\n/)
     const { ended: [entry] } = await page.value('trib.changes', { connectionId })
     expect(entry).toMatchObject({ operationId: done.operationId, outcome: 'done', endedAt: expect.stringMatching(/Z$/) as string, command: expect.stringMatching(/^slotscope trib reshard --from /) as string })
