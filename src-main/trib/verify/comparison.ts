@@ -87,8 +87,21 @@ export class Comparison {
     return this.lookAgain({ before: this.before, strays, isPartial: this.scope.slots !== undefined }, async () => {
       const holders = await this.allHolders()
       if (this.scope.slots === undefined) await Promise.all(holders.map(({ node }) => waitForTrim(node, this.context)))
-      return [holders, await takeSnapshot(holders, { slots: this.scope.slots, sampleSize: 0 })]
+      return this.withSlotsElsewhere(holders, await takeSnapshot(holders, { slots: this.scope.slots, sampleSize: 0 }))
     })
+  }
+
+  /** Others may have given slots of a stopped move to a third shard. Their keys are looked for there. */
+  private async withSlotsElsewhere(holders: readonly Holder[], after: Snapshot): Promise<[readonly Holder[], Snapshot]> {
+    const { nodes } = this.context
+    const served = new Set(holders.flatMap(({ myself }) => slotsOf(myself.slotRanges)))
+    const slots = new Set(this.scope.sampledSlots?.filter((slot) => !served.has(slot)))
+    if (slots.size === 0) return [holders, after]
+    const outside = nodes.members.map(({ nodeId }) => nodeId).filter((nodeId) => !this.memberIds.includes(nodeId))
+    const owners = holdersAmong(await reachable(nodes, outside), nodes).filter(({ myself }) => slotsOf(myself.slotRanges).some((slot) => slots.has(slot)))
+    const all = [...holders, ...owners]
+    const { counts } = await takeSnapshot(all, { slots: [...slots], sampleSize: 0 })
+    return [all, { ...after, counts: [...after.counts.filter(([slot]) => !slots.has(slot)), ...counts] }]
   }
 
   /** Compares slots that one node has just been given. Where no key is lacking, that costs one count and no look at the others. */

@@ -5,7 +5,7 @@ import { until } from '../../support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import { namesIn, operationIn, sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
 import { fill, withServer } from './import-lab.ts'
-import { expectSuccess } from './move-lab.ts'
+import { expectSuccess, fillSlots, slotRun } from './move-lab.ts'
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `{b}${i}`)
 /** That of the names. */
@@ -82,6 +82,21 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that were put to another use')
     expect(await cluster.trib('resume', operation)).toMatchObject({ code: 1, stderr: expect.stringContaining(`${cluster.address(2)} is importing it`) as string })
     expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
     expect(await third.call('exists', ...NAMES)).toBe(NAMES.length)
+  })
+
+  it.each([[false, 1000], [true, 900]])('counts the keys of a slot at the third node that has got it (flushed: %s)', async (isFlushed, keyCount) => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    const third = cluster.nodes[2]!
+    await fillSlots(source, slotRun(0, 20), 50)
+    const moving = new ImportProcess(['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-19', '--yes', '--throttle', '100'], cluster.journalFolder)
+    await until('keys arrive', async () => (await sizesOf(cluster.nodes[1]!))[0]! > 0, 30_000)
+    await moving.end('SIGINT')
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[2]!, '--ranges', '0,19', '--yes'))
+    if (isFlushed) await third.call('flushall')
+    const { stdout } = await cluster.trib('rollback', moving.operation!)
+    expect(stdout).toContain(`Not fully verified: 1000 keys before and ${keyCount} after`)
+    expect(await sizesOf(source, third)).toEqual([900, keyCount - 900])
   })
 
   it('does not delete the keys of a later import that names its source differently', async () => {
