@@ -2,11 +2,17 @@ import { runSlotscope } from './dispatch.ts'
 import { givenArguments } from './given-arguments.ts'
 import { processIo } from './io.ts'
 
-/** If the reader of our output is gone (`slotscope … | head`), exits silently, as other command-line tools do. */
-function leaveQuietlyOnBrokenPipe(stream: NodeJS.WriteStream): void {
+/** What a shell reports of a process that SIGPIPE has ended. */
+const BROKEN_PIPE_CODE = 141
+
+/**
+ * If the reader of our output is gone (`slotscope … | head`), exits silently, as other command-line tools do. A command that had ended keeps its code.
+ * @param goesOn for trib, which must not leave a cluster in the midst of a change
+ */
+function handleBrokenPipe(stream: NodeJS.WriteStream, goesOn: boolean): void {
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EPIPE') process.exit(0)
-    throw error
+    if (error.code !== 'EPIPE') throw error
+    if (!goesOn) process.exit(process.exitCode ?? BROKEN_PIPE_CODE)
   })
 }
 
@@ -17,10 +23,10 @@ function finish(exitCode: number): void {
 }
 
 async function start(): Promise<void> {
-  leaveQuietlyOnBrokenPipe(process.stdout)
-  leaveQuietlyOnBrokenPipe(process.stderr)
+  const argv = givenArguments()
+  for (const stream of [process.stdout, process.stderr]) handleBrokenPipe(stream, argv[0] === 'trib')
   try {
-    finish(await runSlotscope(givenArguments(), processIo()))
+    finish(await runSlotscope(argv, processIo()))
   } catch (error) {
     process.stderr.write(`slotscope: ${error instanceof Error ? error.message : String(error)}\n`)
     if (error instanceof Error && process.env['SLOTSCOPE_DEBUG'] !== undefined) process.stderr.write(`${error.stack}\n`)
