@@ -14,6 +14,8 @@ export interface Activity {
   readonly rareRemovals: number
   /** Those of them with which an atomic migration sends expiries. */
   readonly absoluteExpiries: number
+  /** Those of the others that concern only fields of hashes. */
+  readonly fieldExpiries: number
   /** Calls by which two nodes run an atomic migration. */
   readonly slotSyncs: number
   /** Calls of commands that may give a key another type or expiry. */
@@ -28,7 +30,7 @@ export interface Activity {
   readonly streamErrors: number
 }
 
-export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, absoluteExpiries: 0, slotSyncs: 0, overwrites: 0, restores: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
+export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, absoluteExpiries: 0, fieldExpiries: 0, slotSyncs: 0, overwrites: 0, restores: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
 
 /** A server's counters since its start. */
 export interface Reading {
@@ -47,7 +49,8 @@ const DELETES = words('del unlink')
 const FLUSHES = words('flushall flushdb sflush swapdb')
 const REMOVALS = words('getdel delex delifeq rename renamenx move lpop rpop blpop brpop lmpop blmpop lmove blmove rpoplpush brpoplpush lrem ltrim spop srem smove hdel hgetdel '
   + 'zrem zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zremrangebyrank zremrangebyscore zremrangebylex vrem ardel ardelrange json.del json.forget')
-const RARE_REMOVALS = words('expire pexpire expireat pexpireat getex hexpire hpexpire hexpireat hpexpireat hgetex hsetex sort bitop sinterstore sunionstore sdiffstore '
+const FIELD_EXPIRIES = words('hexpire hpexpire hexpireat hgetex hsetex')
+const RARE_REMOVALS = words('expire pexpire expireat pexpireat getex hpexpireat sort bitop sinterstore sunionstore sdiffstore '
   + 'zinterstore zunionstore zdiffstore zrangestore geosearchstore georadius georadiusbymember')
 const OVERWRITES = words('set setex psetex getset mset msetex persist restore copy increx')
 
@@ -63,14 +66,16 @@ export function readingOf(infoText: string, atMs: number): Reading {
   const numbers = (...fields: string[]): number => sum(fields, /^(\d+)/)
   const calls = (commands: readonly string[]): number => sum(commands.map((command) => `cmdstat_${command}`), /^calls=(\d+)/)
   const databases = [...info.keys()].filter((field) => /^db\d+$/.test(field))
+  // A hash goes with its last field.
+  const fieldExpiries = calls(FIELD_EXPIRIES) + numbers('expired_subkeys', 'expired_fields')
   const activity: Activity = {
     expired: numbers('expired_keys'),
     evicted: numbers('evicted_keys'),
     removals: calls(REMOVALS),
     deletes: calls(DELETES),
-    // A hash goes with its last field.
-    rareRemovals: calls(RARE_REMOVALS) + numbers('expired_subkeys', 'expired_fields'),
+    rareRemovals: calls(RARE_REMOVALS) + fieldExpiries,
     absoluteExpiries: calls(['pexpireat', 'hpexpireat']),
+    fieldExpiries,
     slotSyncs: calls(['cluster|syncslots']),
     overwrites: calls(OVERWRITES),
     restores: calls(['restore']),

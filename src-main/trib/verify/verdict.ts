@@ -122,7 +122,9 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
     if (deletedCount <= 0 || !isDisturbed(evidence) || isAsPlanned(evidence)) return isLarge || isUnproven ? 'unsure' : 'verified'
     return isLarge ? 'failed' : 'unsure'
   }
-  const doubt = Math.min(doubtOf(shortfalls, evidence.activity, activity), mostDoubt(evidence))
+  const ofAnyType = doubtOf(shortfalls, evidence, activity)
+  if (missing.filter(({ type }) => type !== 'hash').length > removed + shortened + ofAnyType) return 'failed'
+  const doubt = Math.min(ofAnyType + hashesInDoubt(evidence.activity, activity), mostDoubt(evidence))
   return missing.length <= removed + shortened + doubt && fewerCount <= removed + activity.expired + due.possible + doubt ? 'unsure' : 'failed'
 }
 
@@ -147,12 +149,19 @@ function isAsPlanned({ changesPrimaries, activity, before }: Evidence): boolean 
 }
 
 /** How many keys clients may have removed beyond one for each command. */
-function doubtOf(shortfalls: readonly number[], nodes: readonly NodeActivity[], { deletes, rareRemovals }: Activity): number {
+function doubtOf(shortfalls: readonly number[], { activity: nodes, before, isPartial }: Evidence, { deletes, rareRemovals, fieldExpiries }: Activity): number {
   const primaries = nodes.filter(({ wasPrimary }) => wasPrimary)
   const twice = countedTwice(nodes)
   const emptiedSlots = deletes + twice.deletes + sumOf(primaries.map(({ unsureDeletes }) => unsureDeletes))
   const inLargest = sumOf([...shortfalls].sort((a, b) => b - a).slice(0, emptiedSlots))
-  return inLargest + rareRemovals + twice.removals + sumOf(primaries.map(({ unseenRemovals, last }) => unseenRemovals + last.volatileHashes))
+  // Applications renew expiries all the time, so those commands must not excuse any number of keys.
+  const rare = Math.min(rareRemovals - fieldExpiries, isPartial === true ? Infinity : largeLossOf(keyCountOf(before)))
+  return inLargest + rare + twice.removals + sumOf(primaries.map(({ unseenRemovals }) => unseenRemovals))
+}
+
+/** How many hashes may have gone with their last field. */
+function hashesInDoubt(nodes: readonly NodeActivity[], { fieldExpiries }: Activity): number {
+  return fieldExpiries + sumOf(nodes.map(({ wasPrimary, last }) => (wasPrimary ? last.volatileHashes : 0)))
 }
 
 /**
@@ -213,7 +222,12 @@ function lostHidden({ before, after, activity: nodes }: Evidence, activity: Acti
   if (vanished <= 0 || nodes.length === 0) return 0
   const earlier = new Map(before.counts)
   const gained = sumOf(after.counts.map(([slot, count]) => Math.max(0, count - (earlier.get(slot) ?? 0))))
-  return Math.max(0, vanished - gained - activity.duplicates - activity.expired - activity.evicted - activity.deletes - activity.removals - sumOf(nodes.map(({ ownDeletes }) => ownDeletes)))
+  return Math.max(0, vanished - gained - Math.max(0, doubledCountOf(after) - doubledCountOf(before)) - activity.duplicates - activity.expired - activity.evicted - activity.deletes - activity.removals - sumOf(nodes.map(({ ownDeletes }) => ownDeletes)))
+}
+
+/** Copies that were counted at a node, but not in their slot, because another node has the same key. */
+function doubledCountOf(snapshot: Snapshot): number {
+  return sumOf(snapshot.nodes.map(({ keyCount, hiddenCount }) => keyCount - hiddenCount)) - keyCountOf(snapshot)
 }
 
 /** Libraries that a node has lost while it serves slots, or that no node has any more. One that leaves the cluster drops its own. */

@@ -52,6 +52,16 @@ describe('slots that have shrunk by three keys each', () => {
   })
 })
 
+it.each([['hash', 'unsure'], ['string', 'failed']])('hashes with expiring fields explain only missing hashes: %s', (type, outcome) => {
+  const before = { ...BEFORE, sample: [{ ...KEY, type }] }
+  const activity = counted('db0:keys=900,expires=0,subexpiry=500 cmdstat_hexpire:calls=500')
+  expect(outcomeOf({ before, after: snapshot({ [SLOT]: 99, 7: 100 }), found: [GONE], activity })).toBe(outcome)
+})
+
+it.each([[60, 'unsure'], [20, 'failed']])('renewed expiries explain a quarter of the keys at most: %i of 100 left in a slot', (leftCount, outcome) => {
+  expect(outcomeOf({ after: snapshot({ [SLOT]: leftCount, 7: 100 }), activity: counted('cmdstat_expire:calls=2000') })).toBe(outcome)
+})
+
 it('a target that refused commands of an atomic migration fails, although no key is missing', () => {
   expect(outcomeOf({ activity: counted('cmdstat_cluster|syncslots:calls=3 unexpected_error_replies:1', { isTarget: true }) })).toBe('failed')
 })
