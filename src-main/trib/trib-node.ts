@@ -67,6 +67,15 @@ export class TribNode {
     return new TribNode(address, access, database, connection)
   }
 
+  get speaksTls(): boolean {
+    const { path, tls = false } = this.access
+    return path?.speaksTls ?? tls !== false
+  }
+
+  get hasPassword(): boolean {
+    return this.access.credentials?.password !== undefined
+  }
+
   /** Tells a listener of everything that is sent to this node from now on, also over its further connections. */
   tellSent(listener: SentListener | undefined): void {
     this.onSent = listener

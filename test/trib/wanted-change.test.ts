@@ -139,7 +139,7 @@ describe('the preview', () => {
 
   it.each([['copy', { do: 'import-keys', db: 2, copy: true }], ['move', { do: 'import-keys', db: 2, copy: false }], ['live', { do: 'import-live', source: { ...source, db: 2 }, replace: false }]] as const)('of an import (%s) counts the keys, and warns of what stays behind', async (way, step) => {
     cluster.lone.next(/^CLIENT TRACKING/, 'OK')
-    cluster.lone.next(/^INFO commandstats$/, 'cmdstat_move:calls=1')
+    cluster.lone.next(/^INFO commandstats$/, 'cmdstat_move:calls=1', Infinity)
     cluster.lone.keysIn(2).set('a', 'x').set('b', 'x')
     cluster.lone.keysIn(5).set('c', 'x')
     const { preview: seen, plan } = await preview({ kind: 'import', source, way, db: 2 })

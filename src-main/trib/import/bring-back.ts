@@ -8,6 +8,7 @@ import { migrateCommand } from '../mover/migrate-command.ts'
 import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
+import { refuseEarlyFieldExpiry } from '../preflight/clocks.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -48,7 +49,12 @@ export class BringBack {
   static async to(source: TribNode, step: ImportKeysStep, context: StepContext): Promise<BringBack> {
     const guard = await ReturnGuard.of(source, step, context)
     await context.verification?.watchServer(source)
-    return new BringBack(source, step, await SlotOwners.of(context), await RoomWatch.overServer(source, context.settings), guard, context)
+    const owners = await SlotOwners.of(context)
+    for (const owner of await context.nodes.all(owners.nodeIds)) {
+      const warning = await refuseEarlyFieldExpiry(owner, source)
+      if (warning !== undefined) context.onEvent({ kind: 'warning', text: warning })
+    }
+    return new BringBack(source, step, owners, await RoomWatch.overServer(source, context.settings), guard, context)
   }
 
   /** @throws TribRefusal that names the keys that stay in the cluster */

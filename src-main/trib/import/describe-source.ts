@@ -17,6 +17,7 @@ import { infoOf } from './live/info-of.ts'
 import { clusterWarnings } from './live/live-words.ts'
 import { refuseClusterNode } from './refuse-cluster-node.ts'
 import { replicaAddresses } from './source-replicas.ts'
+import { refuseSourceWithoutTls } from './source-tls.ts'
 
 /** Warns of what a server's clients do that a cluster refuses, and of databases that are left behind. @throws TribRefusal, ConnectFailure */
 export async function warnOfSource(node: TribNode, onEvent: TribListener): Promise<void> {
@@ -30,6 +31,12 @@ async function warnOfDatabases(node: TribNode, onEvent: TribListener, stats: Rea
 
 async function warnOfNoWayBack(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
   for (const owner of owners) if (await refusesDumpsOf(source, owner)) return onEvent({ kind: 'warning', text: noWayBackWarning(source, owner) })
+}
+
+async function refuseUnfitForMigrate(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
+  for (const owner of owners) await refuseWithoutSelect(owner)
+  const warning = await refuseSourceWithoutTls(source, owners[0]!)
+  if (warning !== undefined) onEvent({ kind: 'warning', text: warning })
 }
 
 interface SourceLook {
@@ -61,7 +68,7 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
   try {
     await refuseClusterNode(node)
     const owners = new KeyOwners(view.loaded)
-    if (isLive !== true) for (const owner of owners.nodes) await refuseWithoutSelect(owner)
+    if (isLive !== true) await refuseUnfitForMigrate(node, owners.nodes, onEvent)
     const incoming = await IncomingKeys.for(owners)
     await incoming.addServer(node, { replace, signal })
     await incoming.refuseUnfit(node.name, { settings, onEvent })

@@ -1,5 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { lookAtKeys } from '../key-sample.ts'
 import type { TribNode } from '../trib-node.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 import { typesOf, valueTexts } from './value-texts.ts'
@@ -26,9 +28,17 @@ export async function compareBusyKeys(source: TribNode, target: TribNode, keys: 
   const { true: plain = [], false: others = [] } = Object.groupBy(keys, (_, i) => String(WHOLLY_DIGESTED.includes(types[i]!)) as 'true' | 'false')
   const byDigest = plain.length === 0 ? undefined : await digests(source, target, plain)
   if (byDigest === undefined) return compareValues(source, target, keys)
-  const [found, read] = [compared(plain, ...byDigest), await compareValues(source, target, others)]
-  const [same, different] = [new Set([...found.same, ...read.same]), new Set([...found.different, ...read.different])]
+  const found = compared(plain, ...byDigest)
+  const unsure = await expiringAtOne(source, target, found.different)
+  const read = await compareValues(source, target, [...unsure, ...others])
+  const [same, different] = [new Set([...found.same, ...read.same]), new Set([...found.different.filter((key) => !unsure.has(key)), ...read.different])]
   return { same: keys.filter((key) => same.has(key)), different: keys.filter((key) => different.has(key)) }
+}
+
+/** The digests of such keys differ even if their values are the same. */
+async function expiringAtOne(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<Set<Bytes>> {
+  const [left, right] = await Promise.all([source, target].map((node) => lookAtKeys(node, keys, new Set(keys.map(keySlot)))))
+  return new Set(keys.filter((_, i) => (left![i]?.endsAtMs === undefined) !== (right![i]?.endsAtMs === undefined)))
 }
 
 async function compareValues(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {

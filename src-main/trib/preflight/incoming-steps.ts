@@ -2,6 +2,7 @@ import { filesToRestore } from '../backup/files-to-restore.ts'
 import type { KeyOwners } from '../backup/key-owners.ts'
 import { RestoreSurvey } from '../backup/restore-survey.ts'
 import { connectSource } from '../import/import-source.ts'
+import { refuseSourceWithoutTls } from '../import/source-tls.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import type { ImportKeysStep, RestoreKeysStep, Step } from '../plan/step.ts'
 import type { TribAccess } from '../trib-node.ts'
@@ -36,6 +37,7 @@ async function askAboutFiles(step: RestoreKeysStep, owners: KeyOwners, { setting
 async function askAboutServer(step: ImportKeysStep, owners: KeyOwners, { sourceAccess, settings, signal }: Asking): Promise<void> {
   const source = await connectSource(step, sourceAccess)
   try {
+    await refuseSourceWithoutTls(source, owners.nodes[0]!)
     const incoming = await IncomingKeys.for(owners)
     await incoming.addServer(source, { replace: step.replace || settings?.replace === true, signal })
     await incoming.refuseUnfit(source.name, { settings, onEvent })

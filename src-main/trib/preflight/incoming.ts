@@ -1,7 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { least } from '../../engine/extremes.ts'
 import type { KeyOwners } from '../backup/key-owners.ts'
-import { formatOf, leastMemoryBytes, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
+import { formatOf, hasExpiringFields, leastMemoryBytes, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import type { TribListener } from '../event.ts'
 import { lookAtKeys } from '../key-sample.ts'
@@ -12,6 +12,7 @@ import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
+import { refuseEarlyFieldExpiry, refuseEarlyRestoredFields } from './clocks.ts'
 import { isLikeItsPrimary, MOST_PAYLOAD_BYTES, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
 import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, unknownRoom, type Room } from './room.ts'
 
@@ -38,6 +39,8 @@ export class IncomingKeys {
   presentCount = 0
   private readonly owners: KeyOwners
   private readonly shares: ReadonlyMap<TribNode, Share>
+  /** Undefined for keys from files. */
+  private server: TribNode | undefined
 
   private constructor(owners: KeyOwners, shares: ReadonlyMap<TribNode, Share>) {
     this.owners = owners
@@ -65,6 +68,7 @@ export class IncomingKeys {
    * @throws TribRefusal, ConnectFailure
    */
   async addServer(source: TribNode, { replace, signal }: { readonly replace: boolean; readonly signal?: AbortSignal | undefined }): Promise<void> {
+    this.server = source
     const shares = [...this.shares.values()]
     const most = await keysToMeasure(source, least(shares.map(({ room }) => room?.freeBytes ?? Infinity)))
     let seenCount = 0
@@ -110,7 +114,13 @@ export class IncomingKeys {
       await refuseUnreadable(owner, [...payloads.values()], sourceName)
       for (const replica of this.owners.replicasOf(owner)) if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)
       const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(owner.name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
-      if (warning !== undefined) onEvent({ kind: 'warning', text: warning })
+      for (const text of [warning, await this.refuseEarlyExpiry(owner, [...payloads.values()])]) if (text !== undefined) onEvent({ kind: 'warning', text })
     }
+  }
+
+  private async refuseEarlyExpiry(owner: TribNode, payloads: readonly Payload[]): Promise<string | undefined> {
+    if (this.server !== undefined) return refuseEarlyFieldExpiry(this.server, owner)
+    if (payloads.some(({ dump }) => hasExpiringFields(dump))) await refuseEarlyRestoredFields(owner)
+    return undefined
   }
 }

@@ -15,6 +15,7 @@ import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { durationText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
+import { refuseEarlyFieldExpiry } from './clocks.ts'
 import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
@@ -54,7 +55,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkAof, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
@@ -95,6 +96,10 @@ async function checkAof({ source, target, targetReplicas }: ComingMove): Promise
     return { obstacle: `${node.name} may leave arriving keys out of its AOF (${preamble === undefined ? 'this user may not read aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}).` }
   }
   return {}
+}
+
+async function checkFields({ source, target }: ComingMove): Promise<Finding> {
+  return { warning: await refuseEarlyFieldExpiry(source, target) }
 }
 
 /** An atomic migration sends the time at which a key expires, and the target reads that by its own clock. */

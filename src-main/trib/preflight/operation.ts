@@ -13,7 +13,9 @@ import type { MoveSlotsStep } from '../plan/step.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
 import { slotsOfStep } from '../verify/scope.ts'
+import type { Holder } from '../verify/snapshot.ts'
 import { refuseChangedSlots } from './changed-slots.ts'
+import { refuseEarlyFieldExpiry } from './clocks.ts'
 import { preflightMoves, type ComingMove, type Preflight } from './moves.ts'
 import { refuseOpenSlots } from './open-slots.ts'
 import { mayEndangerCopies, refuseEndangeredCopies } from './replica-copies.ts'
@@ -33,8 +35,7 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
   const members = mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0) ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
   await refuseEndangeredCopies(left, members, past === undefined)
   refuseChangedSlots(plan, direction === 'back' ? left.steps.filter((step) => past?.begun.has(plan.steps.indexOf(step))) : left.steps, direction, members)
-  // A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round.
-  if (plan.kind === 'fix') return { keyByKey: new Map(plan.steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : [])).map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [] }
+  if (plan.kind === 'fix') return preflightRepair(plan.steps, direction, members)
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
   const moves: ComingMove[] = []
   const begun = new Set<TribNode>()
@@ -48,6 +49,20 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
   // An import of this operation's own may still be running. What its target hides was counted before it began.
   for (const target of new Set(moves.map((move) => move.target))) if (!begun.has(target)) await waitForImports(target, context)
   return afterTrim(moves, context.settings, context)
+}
+
+/** A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round. */
+async function preflightRepair(steps: OperationPlan['steps'], direction: 'forward' | 'back', members: readonly Holder[]): Promise<Preflight> {
+  const warnings = new Set<string>()
+  for (const step of steps) {
+    if (step.do !== 'move-slots' && step.do !== 'gather-keys') continue
+    const ids = direction === 'forward' ? [step.sourceId, step.targetId] : [step.targetId, step.sourceId]
+    const [from, to] = ids.map((nodeId) => members.find(({ myself }) => myself.nodeId === nodeId)?.node)
+    const warning = from && to && (await refuseEarlyFieldExpiry(from, to))
+    if (warning !== undefined) warnings.add(warning)
+  }
+  const slots = steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : []))
+  return { keyByKey: new Map(slots.map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [...warnings] }
 }
 
 /** During an atomic import, DBSIZE leaves out the keys that a node hides. Our own import would have to wait for its turn anyway. */

@@ -9,7 +9,8 @@ import { TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
-import { clockAhead, divergenceOf, lackOfRoom } from './successor.ts'
+import { clockAhead } from './clocks.ts'
+import { divergenceOf, lackOfRoom } from './successor.ts'
 
 const POLL_MS = 100
 /** For a full sync that is under way. */

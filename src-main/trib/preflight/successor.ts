@@ -1,10 +1,9 @@
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { keyCountOf } from '../databases.ts'
-import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import { TribRefusal } from '../refusal.ts'
 import { RESYNC_ADVICE, skippedCommands } from '../replica-link.ts'
-import { bytesText, durationText } from '../transcript/lines.ts'
+import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { roomAt, unknownRoom } from './room.ts'
 
@@ -13,7 +12,6 @@ const LEAST_BYTES_PER_KEY = 7
 /** Without offsets to compare, a replica may lack this share of the keys because it lags. */
 const LAGGING_SHARE = 0.01
 const LOOKS = 3
-const MOST_AHEAD_MS = 2000
 /** A node that is within this share of its limit counts as just full. */
 const FULL_SHARE = 0.05
 
@@ -45,13 +43,6 @@ async function positionOf(node: TribNode): Promise<{ readonly offset: number; re
   const offset = info.get('slave_repl_offset') ?? info.get('master_repl_offset')
   const keyCounts = new Map([...info].filter(([field]) => /^db\d+$/.test(field)).map(([field, value]) => [field, Number(/^keys=(\d+)/.exec(value)?.[1] ?? 0)]))
   return offset === undefined ? undefined : { offset: Number(offset), keyCounts }
-}
-
-/** A replica has its primary's expiry times, and goes by its own clock once it has taken over. @throws ConnectFailure */
-export async function clockAhead(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
-  const aheadMs = (await clockDifferenceMs(primary, replica)) ?? 0
-  if (aheadMs <= MOST_AHEAD_MS) return undefined
-  return new TribRefusal('NOT_SYNCED', [`[ERR] The clock of ${replica.name} is ${durationText(aheadMs)} ahead of that of ${primary.name}. As a master it would let keys expire early.`, '      Set the clocks right first.'])
 }
 
 /**

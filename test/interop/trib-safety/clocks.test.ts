@@ -1,7 +1,8 @@
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { freePorts } from '../../support/free-ports.ts'
 import { isMissing } from '../../support/program.ts'
-import { startNode, type TestNode } from '../../support/redis-nodes.ts'
+import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
@@ -10,10 +11,10 @@ const WHAT = 'a node whose clock is wrong'
 const FAKETIME = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/faketime/libfaketime.so.1`
 const NAMES = namesIn(100, 300)
 
-async function startWithClock(offset: string): Promise<TestNode> {
+async function startWithClock(offset: string, kind: ServerKind = 'redis-8.8', args?: readonly string[]): Promise<TestNode> {
   const [port] = await freePorts(1)
   for (const [name, value] of Object.entries({ LD_PRELOAD: FAKETIME, FAKETIME: offset, DONT_FAKE_MONOTONIC: '1' })) vi.stubEnv(name, value)
-  const starting = startNode('redis-8.8', port!)
+  const starting = startNode(kind, port!, args)
   vi.unstubAllEnvs()
   const node = await starting
   onTestFinished(() => node.stop())
@@ -35,4 +36,40 @@ it.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('a repl
   const replica = await startWithClock('+400s')
   expectSuccess(await cluster.trib('add-node', `127.0.0.1:${replica.port}`, cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
   expect(await cluster.trib('failover', `127.0.0.1:${replica.port}`, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('expire early') })
+})
+
+// Valkey does not start under libfaketime.
+describe.each((['redis-7.4', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, WHAT) && !isMissing(FAKETIME, WHAT)))('fields that would expire at once on %s', (kind) => {
+  const REFUSED = { code: 1, stderr: expect.stringContaining('Fields of hashes would expire early') as string }
+
+  async function writeLease(node: TestNode): Promise<void> {
+    await node.call('hset', '{b}lease', 'kept', 1, 'holder', 'me')
+    await node.call('hexpire', '{b}lease', 300, 'fields', 1, 'holder')
+  }
+
+  it('are neither moved nor repaired to a node whose clock is ahead', async () => {
+    const { cluster, source } = await threePrimaries(kind)
+    const target = await startWithClock('+400s', kind)
+    const targetId = await target.text('cluster', 'myid')
+    expectSuccess(await cluster.trib('add-node', `127.0.0.1:${target.port}`, cluster.address(0), '--yes'))
+    await writeLease(source)
+    expect(await cluster.trib('reshard', cluster.address(0), '--to', targetId, '--ranges', '3300', '--yes')).toMatchObject(REFUSED)
+    await target.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
+    await source.call('cluster', 'setslot', 3300, 'migrating', targetId)
+    const { code, stdout, stderr } = await cluster.trib('fix', cluster.address(0), '--yes')
+    expect({ code, stderr: stdout + stderr }).toMatchObject(REFUSED)
+    expect(await source.call('hlen', '{b}lease')).toBe(2)
+  })
+
+  it('are neither imported nor restored there', async () => {
+    const { cluster, source } = await threePrimaries(kind)
+    const [ahead, server] = [await startWithClock('+400s', kind), await startWithClock('+0s', kind, ['--save', ''])]
+    const [address, backup] = [`127.0.0.1:${ahead.port}`, join(cluster.journalFolder, 'backup')]
+    await Promise.all([source, server].map(writeLease))
+    expectSuccess(await cluster.trib('backup', cluster.address(0), backup))
+    expectSuccess(await cluster.trib('create', address, '--yes', '--wait'))
+    for (const way of [[], ['--live']]) expect(await cluster.trib('import', address, '--from', `127.0.0.1:${server.port}`, '--yes', ...way)).toMatchObject(REFUSED)
+    expect(await cluster.trib('restore', address, backup)).toMatchObject(REFUSED)
+    expect(await sizesOf(server, ahead)).toEqual([1, 0])
+  })
 })

@@ -6,7 +6,7 @@ import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { SlotLab, KEYS, TAG } from '../trib-fix/slot-lab.ts'
-import { operationIn, slotsAt } from './filled-cluster.ts'
+import { leaveStrays, operationIn, sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
 import { ROUNDS } from './rounds.ts'
 
 const WHAT = 'keys that Redis hides'
@@ -47,6 +47,23 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isKindMissing('redis-8.6', W
     await lab.migrate(1 + ((round + 2) % KEYS))
     await lab.stable('a')
     await expectAllReachable(lab, await trib(lab, 'fix', '--yes'))
+  })
+
+  it('are not reported as gone when a repair stops at their different values', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    const names = ['{b}1', '{b}2', '{b}3']
+    await Promise.all(names.map((name) => source.call('set', name, 'other')))
+    await leaveStrays(target, cluster.ids[0]!, names)
+    const { code, stdout, stderr } = await cluster.trib('fix', cluster.address(0), '--yes')
+    expect([code, stdout + stderr, await sizesOf(source, target)]).toEqual([1, expect.not.stringContaining('Verification failed'), [3, 3]])
+  })
+
+  it('are equal to their owner’s key if only an expiry differs, also where digests can be had', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8', 0, ['--enable-debug-command', 'yes'])
+    await source.call('set', '{b}1', 'only copy', 'ex', 300)
+    await leaveStrays(target, cluster.ids[0]!, ['{b}1'])
+    expect((await cluster.trib('fix', cluster.address(0), '--yes')).code).toBe(0)
+    expect([await source.call('get', '{b}1'), await sizesOf(target)]).toEqual(['only copy', [0]])
   })
 
   it('decide who gets a slot that nobody serves, which a dry run does not pretend to know', async () => {

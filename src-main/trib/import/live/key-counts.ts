@@ -23,12 +23,14 @@ export interface LastingCounts {
   readonly copied: number
   /** All that the cluster has, whoever wrote them. */
   readonly cluster: number | undefined
+  /** How many of the source's may go at any moment all the same: hashes whose fields expire. */
+  readonly volatileHashes?: number | undefined
 }
 
 /** What the numbers say against a switch-over; undefined for nothing. */
-export function whatIsMissing({ source, copied, cluster }: LastingCounts): string | undefined {
-  if (source !== undefined && source !== copied) return `The source has ${source} keys that don't expire, and ${copied} of them were copied.`
-  if (cluster !== undefined && cluster < copied)
+export function whatIsMissing({ source, copied, cluster, volatileHashes = 0 }: LastingCounts): string | undefined {
+  if (source !== undefined && Math.abs(source - copied) > volatileHashes) return `The source has ${source} keys that don't expire, and ${copied} of them were copied.`
+  if (cluster !== undefined && cluster < copied - volatileHashes)
     return `The cluster was given ${copied} keys that don't expire, and has only ${cluster}. Does it evict keys? See maxmemory and maxmemory-policy.`
   return undefined
 }

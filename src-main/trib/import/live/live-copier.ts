@@ -2,12 +2,14 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { keySizes } from '../../mover/big-keys.ts'
 import { compareBusyKeys } from '../../mover/busy-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
+import { hasExpiringFields } from '../../../engine/replication/rdb/payload-facts.ts'
 import { replyBytes } from '../../../engine/resp/reply-value.ts'
 import { keepAside } from '../../backup/keep-aside.ts'
 import { readKeys } from '../../backup/key-reader.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../../backup/overwritten-values.ts'
 import type { MoveMeter } from '../../mover/move-meter.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
+import { refuseFieldsAt } from '../../preflight/clocks.ts'
 import { readableBytes, readPortions } from '../../read-portions.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { placeCopies, sealsAt, takeBackCopies, type CopyOutcome, type NewCopy } from '../../safe-deletion.ts'
@@ -227,6 +229,7 @@ export class LiveCopier {
     record.sent(copies.map(({ key }) => key), copies.map(({ dump }) => dump))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
       const aheadMs = await cluster.clockAhead(source.node, owner)
+      if (own.some(({ dump }) => hasExpiringFields(dump))) refuseFieldsAt(owner, aheadMs, source.name)
       const coming = own.map(({ key, dump, endsAtMs, replacedSeal }) => ({ key, dump, seal: replacedSeal ?? record.get(key)?.seal ?? '', endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs }))
       const placed = await placeCopies(owner, coming)
       const replaced = replace ? await this.overwrite(owner, coming.filter((_, i) => placed[i]!.kind === 'taken')) : undefined

@@ -53,6 +53,7 @@ export class LiveImport {
   private askedAtMs = 0
   private takenTold = 0
   private waitingSinceMs: number | undefined
+  private hasLookedAgain = false
 
   private constructor(step: ImportLiveStep, context: StepContext, source: LiveSource, record: CopyRecord, cluster: ClusterSide) {
     this.step = step
@@ -276,12 +277,13 @@ export class LiveImport {
   }
 
   private async trySwitchOver(limitMs: number): Promise<SwitchOverEnd> {
-    const { source, cluster, record, copier, libraries, context, silentCalls, step } = this
+    const { source, cluster, record, copier, libraries, context, silentCalls, hasLookedAgain, step } = this
     await context.verification?.refuseEvictions()
     await refuseRunningScripts(source.node)
-    const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, db: step.source.db }, limitMs)
+    const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, hasLookedAgain, db: step.source.db }, limitMs)
     if (end.kind === 'look-again') {
       this.needsLook = true
+      this.hasLookedAgain = true
       context.onEvent({ kind: 'warning', text: `${end.why} Comparing all keys again before the switch-over.` })
     } else if (end.kind === 'too-slow')
       context.onEvent({ kind: 'note', text: `Too much has changed to copy it in ${limitMs} ms. Writes go on; trying again.` })

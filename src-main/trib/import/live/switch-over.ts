@@ -1,6 +1,7 @@
 import { sameAddress } from '../../../explorer/address.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
+import { readActivity } from '../../verify/activity.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import { countLastingKeys, whatIsMissing } from './key-counts.ts'
@@ -20,6 +21,8 @@ export interface SwitchOverParts {
   readonly db: number
   /** As they were when all keys were last compared with them. */
   readonly silentCalls: SilentCalls | undefined
+  /** All keys were compared again after an earlier attempt. Only then may hashes with expiring fields explain different numbers. */
+  readonly hasLookedAgain: boolean
 }
 
 /**
@@ -84,7 +87,7 @@ async function rememberSettings(servers: readonly TribNode[], record: CopyRecord
 
 /** @returns why the switch-over can't go on; undefined if the cluster has everything */
 async function copyLast(
-  { source, cluster, record, copier, libraries, db, silentCalls }: SwitchOverParts,
+  { source, cluster, record, copier, libraries, db, silentCalls, hasLookedAgain }: SwitchOverParts,
   held: HeldWrites,
   limitMs: number,
 ): Promise<SwitchOverEnd | undefined> {
@@ -107,7 +110,8 @@ async function copyLast(
     ...(await cluster.nodes()).map((owner) => countLastingKeys(owner, 0)),
   ])
   const inCluster = counts.includes(undefined) ? undefined : counts.reduce<number>((sum, count) => sum + count!, 0)
-  const missing = whatIsMissing({ source: inSource, copied: record.lastingCount, cluster: inCluster })
+  const volatileHashes = hasLookedAgain ? (await readActivity(source.node))?.volatileHashes : 0
+  const missing = whatIsMissing({ source: inSource, copied: record.lastingCount, cluster: inCluster, volatileHashes })
   if (missing !== undefined) return { kind: 'look-again', why: missing }
   // Keys that expire are not counted, so the numbers don't show that one of them was left out.
   if (copier.taken.size > 0) return { kind: 'look-again', why: 'The cluster has keys of its own in the way.' }

@@ -1,0 +1,19 @@
+import { settingOf } from '../node-settings.ts'
+import { TribRefusal } from '../refusal.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/**
+ * In an import that is not live, the source sends the keys itself, with MIGRATE. It speaks TLS only if its own `tls-cluster` says so, and
+ * gets the cluster's password with every key.
+ * @returns a warning if that password would cross the network unencrypted
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseSourceWithoutTls(source: TribNode, owner: TribNode): Promise<string | undefined> {
+  if (!owner.speaksTls) return undefined
+  const advice = 'Use --live, which copies the keys through this machine.'
+  const tellsSettings = (await settingOf(source, 'port')) !== undefined
+  if (tellsSettings && (await settingOf(source, 'tls-cluster')) !== 'yes') {
+    throw new TribRefusal('TARGET_REFUSES', [`[ERR] The cluster is reached with TLS, and ${source.name} would send it keys and password without (tls-cluster no).`, `      ${advice}`])
+  }
+  return owner.hasPassword && !source.speaksTls ? `The cluster's password goes to ${source.name} without TLS. ${advice}` : undefined
+}

@@ -1,0 +1,41 @@
+import { clockDifferenceMs, unixTimeMs } from '../mover/clock-difference.ts'
+import { TribRefusal } from '../refusal.ts'
+import { durationText } from '../transcript/lines.ts'
+import type { TribNode } from '../trib-node.ts'
+import { readActivity } from '../verify/activity.ts'
+
+const MOST_AHEAD_MS = 2000
+const ADVICE = '      Set the clocks right first.'
+
+/** A replica has its primary's expiry times, and goes by its own clock once it has taken over. @throws ConnectFailure */
+export async function clockAhead(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
+  const aheadMs = (await clockDifferenceMs(primary, replica)) ?? 0
+  if (aheadMs <= MOST_AHEAD_MS) return undefined
+  return new TribRefusal('NOT_SYNCED', [`[ERR] The clock of ${replica.name} is ${durationText(aheadMs)} ahead of that of ${primary.name}. As a master it would let keys expire early.`, ADVICE])
+}
+
+/**
+ * However a hash moves, its fields keep their absolute expiry times, and the target reads those by its own clock.
+ * @returns a warning if the clocks cannot be compared
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseEarlyFieldExpiry(source: TribNode, target: TribNode): Promise<string | undefined> {
+  const aheadMs = await clockDifferenceMs(source, target)
+  if (aheadMs !== undefined && aheadMs <= MOST_AHEAD_MS) return undefined
+  const reading = await readActivity(source)
+  if (reading !== undefined && reading.volatileHashes + reading.activity.fieldExpiries === 0) return undefined
+  if (aheadMs !== undefined) refuseFieldsAt(target, aheadMs, source.name)
+  return reading && `This user may not compare the clocks of ${source.name} and ${target.name} (TIME). If the second is ahead, fields of hashes expire early there.`
+}
+
+/** The same for hashes with expiring fields from a backup, whose other expiries go by this machine's clock. @throws TribRefusal TARGET_REFUSES, ConnectFailure */
+export async function refuseEarlyRestoredFields(target: TribNode): Promise<void> {
+  const thereMs = unixTimeMs(await target.send(['TIME']))
+  if (thereMs !== undefined) refuseFieldsAt(target, thereMs - Date.now(), 'this machine')
+}
+
+/** Call it before a hash with expiring fields is sent. @throws TribRefusal TARGET_REFUSES */
+export function refuseFieldsAt(target: Pick<TribNode, 'name'>, aheadMs: number, sourceName: string): void {
+  if (aheadMs <= MOST_AHEAD_MS) return
+  throw new TribRefusal('TARGET_REFUSES', [`[ERR] The clock of ${target.name} is ${durationText(aheadMs)} ahead of that of ${sourceName}. Fields of hashes would expire early there.`, ADVICE])
+}
