@@ -4,7 +4,9 @@ import { freePorts } from '../../support/free-ports.ts'
 import { isMissing } from '../../support/program.ts'
 import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
+import { ImportProcess } from '../live-import/import-process.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
+import { fill } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
 const WHAT = 'a node whose clock is wrong'
@@ -71,5 +73,26 @@ describe.each((['redis-7.4', 'redis-8.8'] as const).filter((kind) => !isKindMiss
     for (const way of [[], ['--live']]) expect(await cluster.trib('import', address, '--from', `127.0.0.1:${server.port}`, '--yes', ...way)).toMatchObject(REFUSED)
     expect(await cluster.trib('restore', address, backup)).toMatchObject(REFUSED)
     expect(await sizesOf(server, ahead)).toEqual([1, 0])
+  })
+
+  it("do not go back to an import's source whose clock is ahead", async () => {
+    const { cluster, source: owner } = await threePrimaries(kind)
+    const server = await startWithClock('+400s', kind, ['--save', ''])
+    await fill(server, Array.from({ length: 12_000 }, (_, i) => `{b}${i}`), 'value')
+    const running = new ImportProcess(['import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--yes'], cluster.journalFolder)
+    await running.says('Migrating')
+    await running.end('SIGINT')
+    await writeLease(owner)
+    const sizes = await sizesOf(server, owner)
+    expect(await cluster.trib('rollback', running.operation!, '--yes')).toMatchObject(REFUSED)
+    expect(await sizesOf(server, owner)).toEqual(sizes)
+  })
+
+  it('get a warning if the user may not compare the clocks', async () => {
+    const { cluster, source } = await threePrimaries(kind)
+    await writeLease(source)
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'limited', 'on', '>secret', '~*', '&*', '+@all', '-time')
+    const { code, stdout, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes', '--user', 'limited', '-a', 'secret')
+    expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('may not compare the clocks')])
   })
 })

@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { makeCertificates } from '../../support/certificates.ts'
 import { freePorts } from '../../support/free-ports.ts'
 import { isMissing } from '../../support/program.ts'
@@ -17,21 +17,38 @@ async function startServer(kind: ServerKind, args: readonly string[] = []): Prom
   return server
 }
 
-it.skipIf(isKindMissing('redis-server', WHAT) || isMissing('openssl', WHAT))('a source without TLS is not told to send keys to a cluster with TLS', async () => {
-  const { cluster } = await threePrimaries('redis-server')
-  const { caFile, certFile, keyFile, remove } = makeCertificates()
-  onTestFinished(remove)
-  const [tlsPort] = await freePorts(1)
-  const secure = await startServer('redis-server', ['--cluster-enabled', 'yes', '--tls-port', String(tlsPort), '--tls-cluster', 'yes', '--tls-auth-clients', 'no', '--tls-ca-cert-file', caFile, '--tls-cert-file', certFile, '--tls-key-file', keyFile])
-  const server = await startServer('redis-server')
-  await fill(server, NAMES, 'value')
-  const overTls = [`127.0.0.1:${tlsPort}`, '--tls', '--cacert', caFile, '--yes']
-  expectSuccess(await cluster.trib('create', ...overTls, '--wait'))
-  const importing = ['import', ...overTls, '--from', `127.0.0.1:${server.port}`]
-  expect(await cluster.trib(...importing)).toMatchObject({ code: 1, stderr: expect.stringContaining('Use --live') as string })
-  expect(await server.text('info', 'commandstats')).not.toContain('cmdstat_migrate')
-  expectSuccess(await cluster.trib(...importing, '--live'))
-  expect(await sizesOf(secure)).toEqual([NAMES.length])
+describe.skipIf(isKindMissing('redis-server', WHAT) || isMissing('openssl', WHAT))('a source that is reached without TLS, for a cluster with TLS', () => {
+  async function withSecureCluster() {
+    const { cluster } = await threePrimaries('redis-server')
+    const { caFile, certFile, keyFile, remove } = makeCertificates()
+    onTestFinished(remove)
+    const [tlsPort] = await freePorts(1)
+    const tlsSettings = ['--tls-cluster', 'yes', '--tls-auth-clients', 'no', '--tls-ca-cert-file', caFile, '--tls-cert-file', certFile, '--tls-key-file', keyFile]
+    const secure = await startServer('redis-server', ['--cluster-enabled', 'yes', '--tls-port', String(tlsPort), ...tlsSettings])
+    const overTls = [`127.0.0.1:${tlsPort}`, '--tls', '--cacert', caFile, '--yes']
+    expectSuccess(await cluster.trib('create', ...overTls, '--wait'))
+    const importFrom = (server: TestNode, ...options: string[]) => cluster.trib('import', ...overTls, '--from', `127.0.0.1:${server.port}`, ...options)
+    return { secure, tlsSettings, importFrom }
+  }
+
+  it('is not told to send keys unencrypted', async () => {
+    const { secure, importFrom } = await withSecureCluster()
+    const server = await startServer('redis-server')
+    await fill(server, NAMES, 'value')
+    expect(await importFrom(server)).toMatchObject({ code: 1, stderr: expect.stringContaining('Use --live') as string })
+    expect(await server.text('info', 'commandstats')).not.toContain('cmdstat_migrate')
+    expectSuccess(await importFrom(server, '--live'))
+    expect(await sizesOf(secure)).toEqual([NAMES.length])
+  })
+
+  it('gets the password with a warning if it sends keys with TLS', async () => {
+    const { secure, tlsSettings, importFrom } = await withSecureCluster()
+    const server = await startServer('redis-server', tlsSettings)
+    await fill(server, NAMES, 'value')
+    await secure.call('config', 'set', 'requirepass', 'secret')
+    const { code, stdout, stderr } = await importFrom(server, '-a', 'secret')
+    expect([code, stdout + stderr, await sizesOf(secure)]).toEqual([0, expect.stringContaining("The cluster's password goes to"), [NAMES.length]])
+  })
 })
 
 it.skipIf(isKindMissing('valkey-9', WHAT))('a live import switches over while hashes go with their last field', async () => {
