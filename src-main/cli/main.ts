@@ -4,11 +4,10 @@ import { processIo } from './io.ts'
 
 /** What a shell reports of a process that SIGPIPE has ended. */
 const BROKEN_PIPE_CODE = 141
+/** trib must not leave a cluster in the midst of a change, and a server must not lose its data with its log. */
+const OUTLIVING_COMMANDS = ['trib', 'node', 'sentinel']
 
-/**
- * If the reader of our output is gone (`slotscope … | head`), exits silently, as other command-line tools do. A command that had ended keeps its code.
- * @param goesOn for trib, which must not leave a cluster in the midst of a change
- */
+/** If the reader of our output is gone (`slotscope … | head`), exits silently, as other command-line tools do. A command that had ended keeps its code. */
 function handleBrokenPipe(stream: NodeJS.WriteStream, goesOn: boolean): void {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error
@@ -24,7 +23,7 @@ function finish(exitCode: number): void {
 
 async function start(): Promise<void> {
   const argv = givenArguments()
-  for (const stream of [process.stdout, process.stderr]) handleBrokenPipe(stream, argv[0] === 'trib')
+  for (const stream of [process.stdout, process.stderr]) handleBrokenPipe(stream, OUTLIVING_COMMANDS.includes(argv[0] ?? ''))
   try {
     finish(await runSlotscope(argv, processIo()))
   } catch (error) {

@@ -57,7 +57,7 @@ describe('signals to slotscope node', () => {
     child.stdout?.destroy()
     child.stderr?.destroy()
     // Each of these has a line in the log.
-    for (let i = 0; i < 5; i++) await redis.duplicate({ lazyConnect: false }).quit()
+    for (let i = 0; i < 5; i++) await redis.save()
     expect(await redis.ping()).toBe('PONG')
     child.kill('SIGTERM')
     expect(await ended).toBe(0)

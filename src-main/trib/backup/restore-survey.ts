@@ -1,5 +1,7 @@
 import { hasRightChecksum } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
+import type { MoveSettings } from '../mover/move-settings.ts'
+import { BigValues } from '../preflight/big-values.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -16,6 +18,8 @@ interface SurveyChoices {
   readonly folder: string
   readonly onEvent: TribListener
   readonly renewsTtl?: boolean | undefined
+  readonly replace?: boolean | undefined
+  readonly settings?: MoveSettings | undefined
 }
 
 /** What a restore would find. It reads the files to their ends and asks the cluster, and writes nothing. */
@@ -27,14 +31,18 @@ export class RestoreSurvey {
   /** Keys that have expired since the backup. */
   endedCount = 0
   readonly incoming: IncomingKeys
+  private readonly big: BigValues
+  private readonly replace: boolean
 
-  private constructor(incoming: IncomingKeys) {
+  private constructor(incoming: IncomingKeys, big: BigValues, replace: boolean) {
     this.incoming = incoming
+    this.big = big
+    this.replace = replace
   }
 
-  /** @throws TribRefusal if a file is damaged or a node lacks a database; ConnectFailure */
+  /** @throws TribRefusal if a file is damaged, a node lacks a database, or a value is too big; ConnectFailure */
   static async of(files: readonly KeyFile[], owners: KeyOwners, choices: SurveyChoices): Promise<RestoreSurvey> {
-    const survey = new RestoreSurvey(await IncomingKeys.for(owners))
+    const survey = new RestoreSurvey(await IncomingKeys.for(owners), await BigValues.at(owners.nodes[0]!, choices.settings), choices.replace === true)
     const databases = new Set<number>()
     const overlap = new SnapshotOverlap()
     for (const file of files) {
@@ -58,7 +66,9 @@ export class RestoreSurvey {
 
   private async look(owner: TribNode, database: number, keys: readonly StoredKey[]): Promise<void> {
     const present = await whatIsThere(await owner.inDatabase(database), keys.map(({ key }) => key))
-    this.incoming.addStored(owner, keys, new Set(present))
+    const presentKeys = new Set(present)
+    this.incoming.addStored(owner, keys, presentKeys)
+    this.big.refusePayloads(keys.filter(({ key }) => this.replace || !presentKeys.has(key)))
     this.keyCount += keys.length
     this.presentCount += present.length
   }

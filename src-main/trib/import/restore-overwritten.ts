@@ -8,6 +8,7 @@ import { readLibraryFile } from '../backup/library-file.ts'
 import { overwrittenByImport } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
+import { BigValues } from '../preflight/big-values.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { counted } from '../transcript/counted.ts'
@@ -24,6 +25,7 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   if (overwritten === undefined || overwritten.folders.length === 0) return
   const { folders } = overwritten
   const owners = await KeyOwners.of(context)
+  await refuseBigValues(folders, await BigValues.at(owners.nodes[0]!, context.settings))
   const otherCount = await clearWay(folders, source, owners, context)
   const restorer = new KeyRestorer(owners, { onEvent, signal })
   for (const folder of folders) await restorer.restoreFiles(folder, keyFilesIn(folder))
@@ -31,6 +33,10 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   if (otherCount === 0) return
   verification?.doubt(`The cluster has other values than before the import for ${counted(otherCount, 'key')}. Clients may have written them, so they stay.`)
   overwritten.tell(owners.nodes[0]!.name)
+}
+
+async function refuseBigValues(folders: readonly string[], big: BigValues): Promise<void> {
+  for (const folder of folders) for (const file of keyFilesIn(folder)) for await (const { keys } of batchesOf(folder, file)) big.refusePayloads(keys)
 }
 
 /**

@@ -27,8 +27,7 @@ export class BigKeyWatch {
 
   /** @param member the node of the cluster whose timeout counts */
   static async of(node: TribNode, member = node): Promise<BigKeyWatch> {
-    const [timeoutMs = USUAL_NODE_TIMEOUT_MS, info] = await Promise.all([nodeTimeoutMsOf(member, PATIENT_MS), node.send(['INFO', 'memory'], PATIENT_MS)])
-    const limitBytes = timeoutMs * SHARE_OF_NODE_TIMEOUT * BYTES_PER_MS
+    const [limitBytes, info] = await Promise.all([bigKeyLimitBytes(member), node.send(['INFO', 'memory'], PATIENT_MS)])
     const fields = parseInfoFields(replyBytes(info) ?? '')
     const usedBytes = Number(fields.get('used_memory_dataset') ?? fields.get('used_memory') ?? Infinity)
     return new BigKeyWatch(limitBytes, usedBytes > limitBytes)
@@ -41,16 +40,28 @@ export class BigKeyWatch {
 
   /** The same as `find`, for sizes that are known already. */
   bigOf(slot: number, keys: readonly Bytes[], sizes: readonly number[]): BigKey[] {
-    return keys.flatMap((key, i) => (sizes[i]! > this.limitBytes ? [{ key, slot, sizeBytes: sizes[i]!, stopMs: Math.round(sizes[i]! / BYTES_PER_MS) }] : []))
+    return keys.flatMap((key, i) => (sizes[i]! > this.limitBytes ? [bigKey(key, slot, sizes[i]!)] : []))
   }
 }
 
-/** Sizes of the keys by MEMORY USAGE, in their order. 0 if the server doesn't tell, as before 4.0. */
-export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<number[]> {
+/** @param member a node of the cluster @throws ConnectFailure */
+export async function bigKeyLimitBytes(member: TribNode): Promise<number> {
+  return ((await nodeTimeoutMsOf(member, PATIENT_MS)) ?? USUAL_NODE_TIMEOUT_MS) * SHARE_OF_NODE_TIMEOUT * BYTES_PER_MS
+}
+
+export function bigKey(key: Bytes, slot: number, sizeBytes: number): BigKey {
+  return { key, slot, sizeBytes, stopMs: Math.round(sizeBytes / BYTES_PER_MS) }
+}
+
+/**
+ * Sizes of the keys by MEMORY USAGE, in their order. 0 if the server doesn't tell, as before 4.0.
+ * @param isImporting their slot, so the node shows them only after ASKING
+ */
+export async function keySizes(node: TribNode, keys: readonly Bytes[], isImporting = false): Promise<number[]> {
   const sizes: number[] = []
   for (let at = 0; at < keys.length; at += BATCH) {
-    const replies = await node.sendAll(keys.slice(at, at + BATCH).map((key) => ['MEMORY', 'USAGE', key]), PATIENT_MS)
-    for (const reply of replies) sizes.push(reply.type === 'integer' ? Number(reply.value) : 0)
+    const replies = await node.sendAll(keys.slice(at, at + BATCH).flatMap((key) => [...(isImporting ? [['ASKING']] : []), ['MEMORY', 'USAGE', key]]), PATIENT_MS)
+    for (const reply of replies.filter((_, i) => !isImporting || i % 2 === 1)) sizes.push(reply.type === 'integer' ? Number(reply.value) : 0)
   }
   return sizes
 }

@@ -6,6 +6,7 @@ import { TribRefusal } from '../refusal.ts'
 import { ReplicaWatch } from '../replica-watch.ts'
 import type { TribNode } from '../trib-node.ts'
 import { DEFAULT_MOVE_SETTINGS } from './move-settings.ts'
+import { PATIENT_MS } from './slot-commands.ts'
 import { UnreplicatedKeys } from './unreplicated-keys.ts'
 
 /** An election begins no sooner than this after a primary has failed. */
@@ -28,7 +29,8 @@ const guards = new WeakMap<TribNode, Promise<FailoverGuard>>()
 
 /**
  * A primary that hangs until its replica has replaced it still says OK to what it finds in its sockets when it wakes up, and then drops those
- * keys. One that is cut off from the others says OK until its node timeout. This keeps a source from deleting keys on such an OK.
+ * keys. One that is cut off from the others says OK until its node timeout. And MIGRATE takes the OK of whichever server has the target's
+ * address by now. This keeps a source from deleting keys on such an OK.
  */
 export class FailoverGuard {
   /** MIGRATE's idle timeout. */
@@ -97,8 +99,11 @@ export class FailoverGuard {
    * @throws TribRefusal MOVE_FAILED if one has replaced it; ConnectFailure
    */
   async confirm(): Promise<void> {
-    if (this.replicas.replicaIds.length === 0 || performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
-    await this.askOnce()
+    if (this.target.isOpen && performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
+    if (this.replicas.replicaIds.length > 0) return this.askOnce()
+    // Any answer over the old connection proves that the same process is still there.
+    await this.target.send(['PING'], PATIENT_MS)
+    this.confirmedAtMs = performance.now()
   }
 
   /** Call it after the last keys. @throws as `confirm` does */

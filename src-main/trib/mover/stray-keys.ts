@@ -1,5 +1,6 @@
 import { inEachDatabase, refuseMissingDatabases } from '../databases.ts'
 import type { StepContext } from '../operation/operation-context.ts'
+import { BigValues } from '../preflight/big-values.ts'
 import { KeyMover } from './key-mover.ts'
 import { migrationAddress } from './migration-address.ts'
 import { countKeys, keysInSlots } from './slot-commands.ts'
@@ -16,11 +17,13 @@ export async function gatherKeys(slot: number, sourceId: string, targetId: strin
   await refuseMissingDatabases(node, owner)
   const targetAddress = await migrationAddress(node, owner, targetId)
   const [count = 0] = await countKeys(node, [slot])
+  const big = await BigValues.at(owner, context.settings)
   for (const source of await inEachDatabase(node)) {
     const mover = new KeyMover({ source, target: await owner.inDatabase(source.database), targetAddress, owner: 'target' }, context)
     for (;;) {
       const [keys = []] = await keysInSlots(source, [slot], [FETCH_KEYS])
       if (keys.length === 0) break
+      await big.refuseKeysAt(source, keys)
       await mover.move([keys])
     }
   }

@@ -1,21 +1,30 @@
 import { formatAddress } from '../../explorer/address.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import { TribRefusal } from '../refusal.ts'
 import { markConnection } from './connection-marks.ts'
+import { PresentAddresses } from './present-address.ts'
 import { asRefusal, TribNode, type SentListener, type TribAccess } from '../trib-node.ts'
 
-/** The nodes of an operation by id. Connects when a node is first needed, and again after the connection was lost. */
+/** The nodes of an operation by id. Connects when a node is first needed, and again after the connection was lost, also at another address. */
 export class NodePool {
   private readonly planned: Map<string, PlannedNode>
   private readonly open = new Map<string, Promise<TribNode>>()
   private readonly access: TribAccess
+  private readonly seeds: readonly NodeAddress[]
+  private readonly addresses: PresentAddresses
   private readonly onSent: SentListener | undefined
   private mark: string | undefined
 
-  /** @param onSent is told of every command that the operation sends */
-  constructor(nodes: readonly PlannedNode[], access: TribAccess, onSent?: SentListener) {
+  /**
+   * @param access with the node that the user has named just now, if any
+   * @param onSent is told of every command that the operation sends
+   */
+  constructor(nodes: readonly PlannedNode[], access: TribAccess & { readonly seed?: NodeAddress }, onSent?: SentListener) {
     this.planned = new Map(nodes.map((node) => [node.nodeId, node]))
     this.access = access
+    this.seeds = access.seed === undefined ? [] : [access.seed]
+    this.addresses = new PresentAddresses(access)
     this.onSent = onSent
   }
 
@@ -72,7 +81,18 @@ export class NodePool {
   }
 
   private async connect(nodeId: string): Promise<TribNode> {
-    const { host, port } = this.planOf(nodeId)
+    const planned = this.planOf(nodeId)
+    try {
+      return await this.connectAt(planned)
+    } catch (error) {
+      const moved = await this.addresses.find(planned, [...this.seeds, ...this.members])
+      if (moved === undefined) throw error
+      this.planned.set(nodeId, moved)
+      return this.connectAt(moved)
+    }
+  }
+
+  private async connectAt({ nodeId, host, port }: PlannedNode): Promise<TribNode> {
     try {
       const node = await TribNode.connect({ host, port }, this.access)
       await refuseOtherNode(node, nodeId).catch((error: unknown) => {
@@ -91,6 +111,7 @@ export class NodePool {
 /** Nodes may come back at each other's addresses. One that is alone has lost its nodes.conf, which the steps explain better. */
 async function refuseOtherNode(node: TribNode, nodeId: string): Promise<void> {
   const reply = await node.send(['CLUSTER', 'MYID'])
-  if (reply.type !== 'bulk' || reply.bytes === nodeId || (await node.view()).lines.length === 1) return
-  throw new TribRefusal('UNREACHABLE', [`[ERR] Node ${nodeId} is no longer at ${node.name}, where ${reply.bytes} answers now.`, '      Plan again. slotscope trib fix closes slots that were left open.'])
+  const isStandalone = reply.type === 'error' && /cluster support disabled/i.test(reply.message)
+  if (!isStandalone && (reply.type !== 'bulk' || reply.bytes === nodeId || (await node.view()).lines.length === 1)) return
+  throw new TribRefusal('UNREACHABLE', [`[ERR] Node ${nodeId} is no longer at ${node.name}, where ${reply.type === 'bulk' ? reply.bytes : 'a server without cluster mode'} answers now.`, '      Plan again. slotscope trib fix closes slots that were left open.'])
 }

@@ -8,7 +8,7 @@ import type { Step } from '../plan/step.ts'
 import type { TribRefusal } from '../refusal.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
 import type { Expectation } from '../verify/expectation.ts'
-import type { CopiedSlots, CopiesMark } from './journal-record.ts'
+import type { CopiedSlots, CopiesMark, JournalState } from './journal-record.ts'
 import type { NodePool } from './node-pool.ts'
 
 /** Restarts a node on its data, and resolves once it is started. @returns false if it is not the caller's to restart */
@@ -67,6 +67,8 @@ export interface OperationContext {
   readonly verification?: OperationVerification | undefined
   /** By slot: why the preflight does not let it move as a whole. */
   readonly keyByKey?: ReadonlyMap<number, string> | undefined
+  /** For an import that is resumed or rolled back: the imports and restores since then. */
+  readonly laterImports?: readonly JournalState[] | undefined
   /** Why no more slots may move at all. */
   readonly moveRefusal?: TribRefusal | undefined
 }

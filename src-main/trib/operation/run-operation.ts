@@ -9,9 +9,10 @@ import type { SplitKeys } from '../mover/split-keys.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { preflightIncoming } from '../preflight/incoming-steps.ts'
+import { laterImportsOf } from '../preflight/later-imports.ts'
 import { preflightOperation, receiversOf } from '../preflight/operation.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
-import { refuseOvertakenImport, refuseRemovingUsedNodes } from '../preflight/used-since.ts'
+import { refuseRemovingUsedNodes } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
 import { renewShardIds } from '../steps/reset.ts'
 import { linesOf } from '../transcript/lines.ts'
@@ -104,11 +105,11 @@ export async function resumeOperation(operationId: string, request: RunRequest):
   const { header } = resumable(operationId, folder)
   await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = resumable(operationId, folder)
-    refuseOvertakenImport(past, () => listAllJournals(request), request.journalFolder)
+    const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
     if (past.isRollingBack) await refuseHalfUndone(past, context)
     const found = await noting(folder, operationId, () => preflightResume(past, context))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
-    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, ...found }, async (checked) => {
+    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, ...found, laterImports }, async (checked) => {
       const moveRefusal = (await noting(folder, operationId, () => lossInMovedSlots(past, checked))) ?? checked.moveRefusal
       const { journal } = Journal.reopen(folder, operationId)
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
@@ -127,12 +128,12 @@ export async function rollBackOperation(operationId: string, request: RunRequest
   const { header } = reversible(operationId, folder)
   await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
     const past = reversible(operationId, folder)
-    refuseOvertakenImport(past, () => listAllJournals(request), request.journalFolder)
+    const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
     await refuseRemovingUsedNodes(past, context)
     const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
     // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
-    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey }, async (checked) => {
+    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey, laterImports }, async (checked) => {
       const { journal, state } = Journal.reopen(folder, operationId)
       journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
       await closing(journal, () => new Executor(header.plan.steps, journal, checked, state).rollBack())

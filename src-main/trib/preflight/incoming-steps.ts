@@ -30,7 +30,7 @@ export async function preflightIncoming(steps: readonly Step[], owners: () => Pr
 }
 
 async function askAboutFiles(step: RestoreKeysStep, owners: KeyOwners, { settings }: Asking): Promise<void> {
-  const survey = await RestoreSurvey.of(filesToRestore(step, onEvent), owners, { ...step, onEvent })
+  const survey = await RestoreSurvey.of(filesToRestore(step, onEvent), owners, { ...step, settings, onEvent })
   await survey.incoming.refuseUnfit(step.folder, { settings, onEvent })
 }
 

@@ -1,10 +1,7 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import type { LoadedNode } from '../cluster-view.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'
-import type { OperationPlan } from '../plan/operation-plan.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
 import { rangesText } from '../transcript/lines.ts'
@@ -53,35 +50,4 @@ export async function refuseRemovingUsedNodes({ header: { plan }, begun, undone,
     if (step.do === 'meet') for (const { node } of await reachable(context.nodes, step.newcomerIds ?? [])) await refuseServingNode(node, touched)
     if (step.do === 'fresh-nodes') for (const { node } of await reachable(context.nodes, step.nodeIds)) await refuseLosingNode(node, context)
   }
-}
-
-/**
- * An import knows its keys by their names, and a live one by their values. It would take those of a later import or restore for its own: if
- * that had the same source, or has overwritten keys.
- * @param folder of the journals
- * @throws TribRefusal BAD_PLAN
- */
-export function refuseOvertakenImport({ header }: JournalState, journals: () => readonly JournalState[], folder: string): void {
-  const isLive = header.plan.steps.some((step) => step.do === 'import-live')
-  if (!isLive && !header.plan.steps.some((step) => step.do === 'import-keys' && !step.copy)) return
-  const [sources, nodeIds] = [sourcesOf(header.plan), header.plan.nodes.map(({ nodeId }) => nodeId)]
-  const later = journals().filter(({ header: { startedAt, plan }, outcome }) => startedAt > header.startedAt && outcome !== 'rolled-back' && plan.nodes.some(({ nodeId }) => nodeIds.includes(nodeId)))
-  const same = later.find(({ header: { plan } }) => isLive && sourcesOf(plan).some((source) => sources.includes(source)))
-  if (same !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] Operation ${same.header.operationId} has imported from the same server since, and the keys in the cluster are its own. Nothing was changed.`])
-  const overwriting = later.find((journal) => hasOverwritten(journal, folder))
-  if (overwriting !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] Operation ${overwriting.header.operationId} has overwritten keys since, which this import might take for its own. Nothing was changed.`])
-}
-
-/** Both save what they overwrite. */
-function hasOverwritten({ header: { operationId, plan: { kind } } }: JournalState, folder: string): boolean {
-  return (kind === 'restore' || kind === 'import') && existsSync(join(folder, 'aside', kind === 'restore' ? operationId : `${operationId}-replaced`))
-}
-
-function sourcesOf({ steps }: OperationPlan): string[] {
-  return steps.flatMap((step) => {
-    if (step.do === 'import-keys') return [`${step.host}:${step.port} ${step.db}`]
-    if (step.do !== 'import-live') return []
-    const { host, port, db, sentinels } = step.source
-    return [`${host}:${port} ${db}`, ...(sentinels === undefined ? [] : [`${sentinels.name} ${db}`])]
-  })
 }

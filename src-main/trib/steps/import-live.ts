@@ -23,6 +23,7 @@ export const importLive: StepSpec<ImportLiveStep> = {
     const cue = new SwitchOverCue(context.askSwitchOver)
     const record = await CopyRecord.open(step.recordPath)
     try {
+      await leaveLaterKeys(record, context)
       let end: SwitchedEnd = { heldMs: undefined, isLocked: record.oldSettings.length > 0 }
       if (!record.isSwitched) {
         await openAgain(record, accessOf(context), context)
@@ -47,12 +48,25 @@ export const importLive: StepSpec<ImportLiveStep> = {
     const record = await CopyRecord.open(step.recordPath)
     try {
       await openAgain(record, accessOf(context), context)
+      const unknownIds = await leaveLaterKeys(record, context)
       await new TakeBack(step, record, accessOf(context), context).all()
+      for (const operationId of unknownIds) context.verification?.doubt(`Operation ${operationId} has brought keys since. If one had the name and value of a copy, only the source has it now.`)
     } finally {
       record.close()
     }
     removeCopyRecord(step.recordPath)
   },
+}
+
+/** @returns the ids of the later imports and restores that keep no record of their keys */
+async function leaveLaterKeys(record: CopyRecord, { laterImports = [] }: StepContext): Promise<string[]> {
+  const unknownIds: string[] = []
+  for (const { header: { plan, operationId } } of laterImports) {
+    const live = plan.steps.find((step) => step.do === 'import-live')
+    if (live === undefined) unknownIds.push(operationId)
+    else await record.leaveKeysOf(live.recordPath)
+  }
+  return unknownIds
 }
 
 /** A saved plan may have been started before. */

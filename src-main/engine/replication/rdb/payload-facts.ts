@@ -2,6 +2,7 @@ import type { Bytes } from '../../bytes.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { ByteSource } from './byte-source.ts'
 import { crc64 } from './crc64.ts'
+import { readLength } from './length.ts'
 import { readObject } from './object-reader.ts'
 import { OBJECT_TYPE as TYPE, objectTypeOf } from './object-type.ts'
 import { RdbFormatError } from './rdb-format-error.ts'
@@ -13,6 +14,11 @@ import { skipObject } from './skip-object.ts'
 export const OTHER_TYPE = 'other'
 
 const EXPIRING_HASHES: readonly number[] = [TYPE.hashMetadataPreGa, TYPE.hashListpackExPreGa, TYPE.hashMetadata, TYPE.hashListpackEx]
+/** Their payloads begin with the number of elements. Valkey's hash with expiring fields shares its number with one of Redis's, and begins alike. */
+const TYPES_OF_SINGLE_ELEMENTS: readonly number[] = [TYPE.set, TYPE.zset, TYPE.zset2, TYPE.hash, TYPE.hashMetadataPreGa, TYPE.hashMetadata, TYPE.array]
+const ELEMENT_BYTES = 64
+const EXPIRY_BYTES = 8
+const HEAD_BYTES = 32
 const TYPE_BYTES: Readonly<Record<string, readonly number[]>> = {
   string: [TYPE.string],
   list: [TYPE.list, TYPE.listZiplist, TYPE.listQuicklist, TYPE.listQuicklist2],
@@ -80,6 +86,14 @@ export function leastMemoryBytes(dump: Bytes): number {
     if (error instanceof RdbFormatError) return dump.length
     throw error
   }
+}
+
+/** About what MEMORY USAGE would say of a large value: most of that is what a server keeps for each element. */
+export function usualMemoryBytes(dump: Bytes): number {
+  const type = dump.charCodeAt(0)
+  if (!TYPES_OF_SINGLE_ELEMENTS.includes(type)) return leastMemoryBytes(dump)
+  const head = new ByteSource(Buffer.from(dump.slice(type === TYPE.hashMetadata ? 1 + EXPIRY_BYTES : 1, HEAD_BYTES), 'latin1'))
+  return leastMemoryBytes(dump) + readLength(head) * ELEMENT_BYTES
 }
 
 export function isModulePayload(dump: Bytes): boolean {

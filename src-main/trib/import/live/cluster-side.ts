@@ -3,6 +3,7 @@ import { ConnectFailure } from '../../../explorer/connect-failure.ts'
 import { clockDifferenceMs } from '../../mover/clock-difference.ts'
 import { refuseTarget, isLastingRefusal } from '../../mover/target-probe.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
+import { BigValues } from '../../preflight/big-values.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { whatIsThere, type CopyOutcome } from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
@@ -14,6 +15,7 @@ import { SlotOwners } from '../slot-owners.ts'
 export class ClusterSide {
   /** Between the first call of `hasChanged` and the last. */
   hasEvicted = false
+  readonly big: BigValues
   private evictedCount = Infinity
   private readonly context: StepContext
   private owners: SlotOwners
@@ -21,13 +23,15 @@ export class ClusterSide {
   private connections: readonly TribNode[] = []
   private readonly clocks = new Map<string, number>()
 
-  private constructor(context: StepContext, owners: SlotOwners) {
+  private constructor(context: StepContext, owners: SlotOwners, big: BigValues) {
+    this.big = big
     this.context = context
     this.owners = owners
   }
 
   static async of(context: StepContext): Promise<ClusterSide> {
-    return new ClusterSide(context, await SlotOwners.of(context))
+    const owners = await SlotOwners.of(context)
+    return new ClusterSide(context, owners, await BigValues.at(await context.nodes.get(owners.nodeIds[0]!), context.settings))
   }
 
   get slots(): readonly number[] {

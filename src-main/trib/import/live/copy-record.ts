@@ -73,6 +73,13 @@ export class CopyRecord {
     return record
   }
 
+  /** Gives up the keys that a later import has sent. That found this one's copies gone, and may have brought the same values. */
+  async leaveKeysOf(laterPath: string): Promise<void> {
+    const later = new CopyRecord(laterPath)
+    if (existsSync(laterPath)) await readLines(laterPath, (line) => later.read(line))
+    this.gone([...later.keys(), ...later.unsure].filter((key) => this.copies.has(key) || this.unsure.has(key)))
+  }
+
   get(key: Bytes): LeftCopy | undefined {
     const mark = this.copies.get(key)
     return mark === undefined ? undefined : { seal: mark.slice(1), expires: mark.startsWith('-') }

@@ -226,6 +226,7 @@ export class LiveCopier {
   private async place(copies: readonly ComingCopy[]): Promise<void> {
     if (copies.length === 0) return
     const { source, cluster, record, replace } = this.parts
+    cluster.big.refusePayloads(copies)
     record.sent(copies.map(({ key }) => key), copies.map(({ dump }) => dump))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
       const aheadMs = await cluster.clockAhead(source.node, owner)

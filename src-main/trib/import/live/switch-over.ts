@@ -64,8 +64,9 @@ export async function switchOver(parts: SwitchOverParts, limitMs: number): Promi
       await held?.end()
     }
     if (end.kind !== 'switched') return end
-    if (end.isLocked) await keepLocked(servers, context)
-    else context.verification?.doubt(`${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`)
+    if (settings === undefined) context.verification?.doubt(`${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`)
+    else await keepLocked([...settings.keys()], context)
+    for (const { name } of replicas.filter((replica) => settings?.has(replica) === false)) context.verification?.doubt(`${name} refuses CONFIG. If it becomes the primary, it takes writes.`)
     for (const text of await source.rivalWarnings(replicas)) context.verification?.doubt(text)
     return end
   } finally {

@@ -1,0 +1,49 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
+import { bigKey, bigKeyLimitBytes, keySizes } from '../mover/big-keys.ts'
+import type { MoveSettings } from '../mover/move-settings.ts'
+import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/** No value takes more than so many times its payload, so most payloads need not be read. */
+const GREATEST_GROWTH = 200
+
+/**
+ * A primary that loads one value for longer than the node timeout is replaced by its replica, and then drops the writes that it acknowledges
+ * when it wakes up. This refuses such values, wherever they come from.
+ */
+export class BigValues {
+  private readonly limitBytes: number
+
+  private constructor(limitBytes: number) {
+    this.limitBytes = limitBytes
+  }
+
+  /** @param member any node of the cluster that gets the values @throws ConnectFailure */
+  static async at(member: TribNode, settings: Pick<MoveSettings, 'moveBigKeys'> | undefined): Promise<BigValues> {
+    const isGuarded = settings?.moveBigKeys !== true && (await member.view()).lines.some(({ role }) => role === 'replica')
+    return new BigValues(isGuarded ? await bigKeyLimitBytes(member) : Infinity)
+  }
+
+  /** @throws TribRefusal BIG_KEYS */
+  refusePayloads(values: readonly { readonly key: Bytes; readonly dump: Bytes }[]): void {
+    for (const { key, dump } of values) if (dump.length * GREATEST_GROWTH > this.limitBytes) this.refuse(key, usualMemoryBytes(dump))
+  }
+
+  /** For keys at a node that may not serve their slot. @throws TribRefusal BIG_KEYS, ConnectFailure */
+  async refuseKeysAt(holder: TribNode, keys: readonly Bytes[]): Promise<void> {
+    if (this.limitBytes === Infinity) return
+    for (const [i, sizeBytes] of (await keySizes(holder, keys, true)).entries()) this.refuse(keys[i]!, sizeBytes)
+  }
+
+  private refuse(key: Bytes, sizeBytes: number): void {
+    if (sizeBytes <= this.limitBytes) return
+    const { slot, stopMs } = bigKey(key, keySlot(key), sizeBytes)
+    throw new TribRefusal('BIG_KEYS', [
+      `[ERR] Key ${keyText(key)} (slot ${slot}) takes about ${Math.round(sizeBytes / 1e6)} MB: its node would stop for about ${(stopMs / 1000).toFixed(1)} s to load it, and a replica might replace that node.`,
+      `      Raise cluster-node-timeout to ${Math.ceil(stopMs / 200) * 1000} (trib set-timeout), or take the risk with --move-big-keys.`,
+    ])
+  }
+}
