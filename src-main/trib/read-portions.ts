@@ -1,5 +1,5 @@
 import type { Bytes } from '../engine/bytes.ts'
-import { sendInPortions } from './mover/slot-commands.ts'
+import { keySizes } from './mover/key-sizes.ts'
 import { roomAt } from './preflight/room.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -22,12 +22,11 @@ export async function readableBytes(node: TribNode): Promise<number> {
 export async function readPortions(node: TribNode, keys: readonly Bytes[]): Promise<(readonly Bytes[])[]> {
   const mostBytes = keys.length > 1 ? await readableBytes(node) : Infinity
   if (mostBytes === Infinity) return [keys]
-  const replies = await sendInPortions(node, keys.flatMap((key) => [['ASKING'], ['MEMORY', 'USAGE', key]]))
+  const sizes = await keySizes(node, keys, true)
   const portions: Bytes[][] = []
   let leftBytes = 0
   for (const [i, key] of keys.entries()) {
-    const reply = replies[2 * i + 1]!
-    const sizeBytes = reply.type === 'integer' ? Number(reply.value) : mostBytes / UNMEASURED_KEYS
+    const sizeBytes = sizes[i] || mostBytes / UNMEASURED_KEYS
     if (sizeBytes > leftBytes) {
       portions.push([])
       leftBytes = mostBytes

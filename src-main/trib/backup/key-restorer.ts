@@ -1,5 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { leastMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
+import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
 import { LATEST_END_MS } from '../mover/far-expiries.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
@@ -44,7 +44,7 @@ export class KeyRestorer {
       onEvent({ kind: 'step', text: `Restoring keys from ${file.name}` })
       for await (const { database, keys: batch } of batchesOf(folder, file)) {
         for (const keys of meter?.portions(batch) ?? [batch]) {
-          await meter?.admit(keys.length, signal, async () => keys.map(({ key, dump }) => key.length + leastMemoryBytes(dump)))
+          await meter?.admit(keys.length, signal, async () => keys.map(({ key, dump }) => key.length + usualMemoryBytes(dump)))
           refuseStopped(signal)
           await this.take(keys, database)
           meter?.keysMoved(keys.length)

@@ -5,6 +5,7 @@ import type { BigKey } from '../event.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
+import { keySizes } from './key-sizes.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 
 /** How much of a large value DUMP, transfer and RESTORE get done, in bytes of memory per millisecond. A cautious estimate. */
@@ -12,7 +13,6 @@ const BYTES_PER_MS = 50_000
 /** A node that is silent for the node timeout is suspected. A quarter of it leaves room for the node's other work. */
 const SHARE_OF_NODE_TIMEOUT = 1 / 4
 const USUAL_NODE_TIMEOUT_MS = 15_000
-const BATCH = 500
 
 /** Knows from which size on a key of one node is too big to be moved without asking. */
 export class BigKeyWatch {
@@ -51,19 +51,6 @@ export async function bigKeyLimitBytes(member: TribNode): Promise<number> {
 
 export function bigKey(key: Bytes, slot: number, sizeBytes: number): BigKey {
   return { key, slot, sizeBytes, stopMs: Math.round(sizeBytes / BYTES_PER_MS) }
-}
-
-/**
- * Sizes of the keys by MEMORY USAGE, in their order. 0 if the server doesn't tell, as before 4.0.
- * @param isImporting their slot, so the node shows them only after ASKING
- */
-export async function keySizes(node: TribNode, keys: readonly Bytes[], isImporting = false): Promise<number[]> {
-  const sizes: number[] = []
-  for (let at = 0; at < keys.length; at += BATCH) {
-    const replies = await node.sendAll(keys.slice(at, at + BATCH).flatMap((key) => [...(isImporting ? [['ASKING']] : []), ['MEMORY', 'USAGE', key]]), PATIENT_MS)
-    for (const reply of replies.filter((_, i) => !isImporting || i % 2 === 1)) sizes.push(reply.type === 'integer' ? Number(reply.value) : 0)
-  }
-  return sizes
 }
 
 export function bigKeySentence({ key, slot, sizeBytes, stopMs }: BigKey, nodeName: string): string {

@@ -1,5 +1,5 @@
 import type { TribNode } from '../trib-node.ts'
-import { keySizes } from './big-keys.ts'
+import { keySizes } from './key-sizes.ts'
 import { keysInSlots } from './slot-commands.ts'
 
 export interface SlotWithKeys {

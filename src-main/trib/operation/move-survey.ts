@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { BigKey } from '../event.ts'
-import { BigKeyWatch, keySizes } from '../mover/big-keys.ts'
+import { BigKeyWatch } from '../mover/big-keys.ts'
+import { keySizes } from '../mover/key-sizes.ts'
 import { offeredDialects } from '../mover/atomic/offered-dialect.ts'
 import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'

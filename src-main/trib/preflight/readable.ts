@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
-import { FOOTER_BYTES, isModulePayload, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
+import { FOOTER_BYTES, isModulePayload, usualMemoryBytes, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
-import { keySizes } from '../mover/big-keys.ts'
+import { keySizes } from '../mover/key-sizes.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { readableBytes } from '../read-portions.ts'
@@ -26,7 +26,7 @@ export interface Payload {
 export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; readonly reply: Bytes }
 
 const SAMPLE_KEYS = 1000
-/** DUMP of a larger key would hold up its node. */
+/** DUMP or RESTORE of a larger key would hold up its node. */
 export const MOST_PAYLOAD_BYTES = 4_000_000
 const UNREADABLE = /payload version|Bad data format/
 /** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */
@@ -71,12 +71,16 @@ export async function readabilityAt(node: TribNode, payloads: readonly Payload[]
   const name = slot === undefined ? undefined : `slotscope:probe:${randomBytes(8).toString('hex')}:{${tagOf(slot)}}`
   let found: Readability = payloads.length === 0 ? 'unknown' : 'readable'
   for (const payload of payloads) {
-    const restored = name === undefined ? 'unknown' : await tryRestore(node, name, payload)
+    const restored = name === undefined || isTooLarge(payload) ? 'unknown' : await tryRestore(node, name, payload)
     const answer = restored === 'unknown' ? await tryVersion(node, payload) : restored
     if (typeof answer !== 'string') return answer
     if (answer === 'unknown') found = answer
   }
   return found
+}
+
+function isTooLarge({ dump }: Payload): boolean {
+  return dump.length > MOST_PAYLOAD_BYTES || usualMemoryBytes(dump) > MOST_PAYLOAD_BYTES
 }
 
 /** A server reads the value before it sees that the key has expired long ago, and then stores nothing. */

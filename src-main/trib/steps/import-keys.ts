@@ -17,7 +17,7 @@ import { notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLi
 import { SlotOwners } from '../import/slot-owners.ts'
 import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
 import { scanKeys } from '../key-scan.ts'
-import { keySizes } from '../mover/big-keys.ts'
+import { keySizes } from '../mover/key-sizes.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'

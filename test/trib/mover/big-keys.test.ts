@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { BigKeyWatch, bigKeySentence, keySizes } from '../../../src-main/trib/mover/big-keys.ts'
+import { BigKeyWatch, bigKeySentence } from '../../../src-main/trib/mover/big-keys.ts'
+import { keySizes } from '../../../src-main/trib/mover/key-sizes.ts'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed, type Reply } from './model/reply.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { keySizes } from '../../mover/big-keys.ts'
+import { keySizes } from '../../mover/key-sizes.ts'
 import { compareBusyKeys } from '../../mover/busy-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
 import { hasExpiringFields } from '../../../engine/replication/rdb/payload-facts.ts'
