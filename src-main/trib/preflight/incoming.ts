@@ -13,7 +13,7 @@ import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseEarlyFieldExpiry, refuseEarlyRestoredFields } from './clocks.ts'
-import { isLikeItsPrimary, MOST_PAYLOAD_BYTES, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
+import { isLikeItsPrimary, mostPayloadBytes, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
 import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, unknownRoom, type Room } from './room.ts'
 
 /** What one primary would be sent. */
@@ -71,6 +71,7 @@ export class IncomingKeys {
     this.server = source
     const shares = [...this.shares.values()]
     const most = await keysToMeasure(source, least(shares.map(({ room }) => room?.freeBytes ?? Infinity)))
+    const mostBytes = await mostPayloadBytes(source)
     let seenCount = 0
     for await (const keys of scanKeys(source)) {
       refuseStopped(signal)
@@ -78,7 +79,7 @@ export class IncomingKeys {
       const usualBytes = sizes.includes(0) ? await bytesPerKey(source) : 0
       const sized = keys.map((key, i) => ({ key, sizeBytes: sizes[i] || usualBytes }))
       for (const [owner, own] of this.owners.group(sized)) {
-        if (seenCount < SAMPLE_KEYS) await this.addPayloads(source, owner, own)
+        if (seenCount < SAMPLE_KEYS) await this.addPayloads(source, owner, own.filter(({ sizeBytes }) => sizeBytes <= mostBytes))
         await this.addSizes(owner, own, replace)
       }
       if ((seenCount += keys.length) >= most) break
@@ -90,7 +91,7 @@ export class IncomingKeys {
 
   private async addPayloads(source: TribNode, owner: TribNode, keys: readonly SizedKey[]): Promise<void> {
     const { payloads } = this.shares.get(owner)!
-    for (const one of await lookAtKeys(source, keys.filter(({ sizeBytes }) => sizeBytes <= MOST_PAYLOAD_BYTES).map(({ key }) => key))) {
+    for (const one of await lookAtKeys(source, keys.map(({ key }) => key))) {
       if (one === undefined || one.type === 'none' || payloads.has(one.type)) continue
       const dump = await source.send(['DUMP', one.key], PATIENT_MS)
       if (dump.type === 'bulk') payloads.set(one.type, { type: one.type, dump: dump.bytes })

@@ -27,7 +27,7 @@ export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; reado
 
 const SAMPLE_KEYS = 1000
 /** DUMP or RESTORE of a larger key would hold up its node. */
-export const MOST_PAYLOAD_BYTES = 4_000_000
+const MOST_PAYLOAD_BYTES = 4_000_000
 const UNREADABLE = /payload version|Bad data format/
 /** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */
 const LAST_VERSION_WITHOUT_FUNCTIONS = 9
@@ -44,7 +44,7 @@ export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, num
   for (const [type, keys] of Map.groupBy(await sampleKeys(node, counts, SAMPLE_KEYS), (key) => key.type)) {
     const database = await node.inDatabase(keys[0]!.database)
     const names = keys.filter((key) => key.database === database.database).slice(0, 10).map(({ key }) => key)
-    const [sizes, mostBytes] = [await keySizes(database, names), Math.min(MOST_PAYLOAD_BYTES, await readableBytes(node))]
+    const [sizes, mostBytes] = [await keySizes(database, names), await mostPayloadBytes(node)]
     const small = names.find((_, i) => sizes[i]! <= mostBytes)
     const dump = small === undefined ? undefined : await database.send(['DUMP', small], PATIENT_MS)
     if (dump?.type === 'bulk') payloads.push({ type, dump: dump.bytes })
@@ -70,8 +70,10 @@ export async function readabilityAt(node: TribNode, payloads: readonly Payload[]
   const [slot] = slotsOf((await node.view()).myself.slotRanges.slice(0, 1))
   const name = slot === undefined ? undefined : `slotscope:probe:${randomBytes(8).toString('hex')}:{${tagOf(slot)}}`
   let found: Readability = payloads.length === 0 ? 'unknown' : 'readable'
+  const mostBytes = await mostPayloadBytes(node)
   for (const payload of payloads) {
-    const restored = name === undefined || isTooLarge(payload) ? 'unknown' : await tryRestore(node, name, payload)
+    const isTooLarge = payload.dump.length > mostBytes || usualMemoryBytes(payload.dump) > mostBytes
+    const restored = name === undefined || isTooLarge ? 'unknown' : await tryRestore(node, name, payload)
     const answer = restored === 'unknown' ? await tryVersion(node, payload) : restored
     if (typeof answer !== 'string') return answer
     if (answer === 'unknown') found = answer
@@ -79,8 +81,9 @@ export async function readabilityAt(node: TribNode, payloads: readonly Payload[]
   return found
 }
 
-function isTooLarge({ dump }: Payload): boolean {
-  return dump.length > MOST_PAYLOAD_BYTES || usualMemoryBytes(dump) > MOST_PAYLOAD_BYTES
+/** How large a value may be that a node dumps or loads for a probe. Its payload counts as memory, for which the node may evict keys. @throws ConnectFailure */
+export async function mostPayloadBytes(node: TribNode): Promise<number> {
+  return Math.min(MOST_PAYLOAD_BYTES, await readableBytes(node))
 }
 
 /** A server reads the value before it sees that the key has expired long ago, and then stores nothing. */

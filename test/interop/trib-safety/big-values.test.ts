@@ -79,3 +79,14 @@ describe.skipIf(isKindMissing('redis-7.4', 'big values'))('a hash whose few larg
     expect([await numberIn(target, 'evicted_keys'), await sizesOf(source, target)]).toEqual([0, [1, 1000]])
   })
 })
+
+it.skipIf(isKindMissing('redis-7.4', 'big values'))('dry runs send a node that evicts no value that is larger than its room', async () => {
+  const { cluster, server, from } = await withServer()
+  const owner = cluster.nodes[0]!
+  await server.call('set', 'b', randomBytes(1_700_000).toString('hex'))
+  await fill(owner, Array.from({ length: 1000 }, (_, i) => `{b}${i}`), 'value')
+  const backup = await backupOf(server, cluster.journalFolder)
+  await leaveRoom(owner, 2_000_000)
+  for (const args of [from, ['restore', cluster.address(0), backup]]) expect((await cluster.trib(...args, '--dry-run')).stderr).toContain('It would evict keys')
+  expect(await numberIn(owner, 'evicted_keys')).toBe(0)
+})
