@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { RespValue } from '../../engine/resp/reply-value.ts'
 import type { TribNode } from '../trib-node.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 
@@ -9,26 +10,42 @@ const SURE_BYTES = 128
 const MOST_SAMPLES = '1000000'
 /** Keys that seem this large together are measured in one write, during which the server serves nobody else. */
 const BYTES_AT_ONCE = 8_000_000
+const STRING_OVERHEAD_BYTES = 48
 
 /**
- * Sizes of the keys by MEMORY USAGE, in their order. 0 if the server doesn't tell, as before 4.0. By default a server judges by five elements,
- * and may miss most of a key. So that estimate only decides how many keys are measured at a time.
+ * Sizes of the keys by MEMORY USAGE, in their order. By default a server judges by five elements, and may miss most of a key. So that estimate
+ * only decides how many keys are measured at a time. Where the command is forbidden, strings go by their length, and other keys count as 0.
  * @param isImporting their slot, so the node shows them only after ASKING
  * @throws ConnectFailure
  */
 export async function keySizes(node: TribNode, keys: readonly Bytes[], isImporting = false): Promise<number[]> {
-  const ask = async (some: readonly Bytes[], options: readonly string[]): Promise<number[]> => {
-    const replies = await node.sendAll(some.flatMap((key) => [...(isImporting ? [['ASKING']] : []), ['MEMORY', 'USAGE', key, ...options]]), PATIENT_MS)
-    return replies.filter((_, i) => !isImporting || i % 2 === 1).map((reply) => (reply.type === 'integer' ? Number(reply.value) : 0))
+  const ask = async (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> => {
+    const replies = await node.sendAll(some.flatMap((key) => (isImporting ? [['ASKING'], command(key)] : [command(key)])), PATIENT_MS)
+    return replies.filter((_, i) => !isImporting || i % 2 === 1)
   }
   const sizes: number[] = []
-  for (let at = 0; at < keys.length; at += BATCH) sizes.push(...(await ask(keys.slice(at, at + BATCH), [])))
-  for (const positions of toMeasure(sizes)) {
-    const measured = await ask(positions.map((at) => keys[at]!), ['SAMPLES', MOST_SAMPLES])
-    for (const [i, at] of positions.entries()) sizes[at] = measured[i] || sizes[at]!
+  let isAllowed = true
+  for (let at = 0; at < keys.length; at += BATCH) {
+    const some = keys.slice(at, at + BATCH)
+    const replies: RespValue[] = isAllowed ? await ask(some, (key) => ['MEMORY', 'USAGE', key]) : []
+    isAllowed &&= !replies.some(isForbidden)
+    if (isAllowed) sizes.push(...replies.map(numberIn))
+    else sizes.push(...(await ask(some, (key) => ['STRLEN', key])).map((reply, i) => numberIn(reply) && numberIn(reply) + some[i]!.length + STRING_OVERHEAD_BYTES))
+  }
+  for (const positions of isAllowed ? toMeasure(sizes) : []) {
+    const measured = await ask(positions.map((at) => keys[at]!), (key) => ['MEMORY', 'USAGE', key, 'SAMPLES', MOST_SAMPLES])
+    for (const [i, at] of positions.entries()) sizes[at] = numberIn(measured[i]!) || sizes[at]!
   }
   return sizes
 }
+
+/** @throws ConnectFailure */
+export async function mayMeasureKeys(node: TribNode): Promise<boolean> {
+  return !isForbidden(await node.send(['MEMORY', 'USAGE', 'slotscope:probe']))
+}
+
+const isForbidden = (reply: RespValue): boolean => reply.type === 'error' && /permissions to run|unknown command/i.test(reply.message)
+const numberIn = (reply: RespValue): number => (reply.type === 'integer' ? Number(reply.value) : 0)
 
 /** The positions of the estimates that may be wrong, in groups. */
 function toMeasure(estimates: readonly number[]): number[][] {

@@ -28,9 +28,9 @@ export class BigValues {
     return new BigValues(isGuarded ? await bigKeyLimitBytes(member) : Infinity)
   }
 
-  /** @throws TribRefusal BIG_KEYS */
-  refusePayloads(values: readonly { readonly key: Bytes; readonly dump: Bytes }[]): void {
-    for (const { key, dump } of values) if (dump.length * GREATEST_GROWTH > this.limitBytes) this.refuse(key, usualMemoryBytes(dump))
+  /** @param slowness how many times as long as for a RESTORE the node is busy with each @throws TribRefusal BIG_KEYS */
+  refusePayloads(values: readonly { readonly key: Bytes; readonly dump: Bytes }[], slowness = 1): void {
+    for (const { key, dump } of values) if (dump.length * GREATEST_GROWTH * slowness > this.limitBytes) this.refuse(key, usualMemoryBytes(dump), slowness)
   }
 
   /** For keys at a node that may not serve their slot. @throws TribRefusal BIG_KEYS, ConnectFailure */
@@ -39,9 +39,9 @@ export class BigValues {
     for (const [i, sizeBytes] of (await keySizes(holder, keys, true)).entries()) this.refuse(keys[i]!, sizeBytes)
   }
 
-  private refuse(key: Bytes, sizeBytes: number): void {
-    if (sizeBytes <= this.limitBytes) return
-    const { slot, stopMs } = bigKey(key, keySlot(key), sizeBytes)
+  private refuse(key: Bytes, sizeBytes: number, slowness = 1): void {
+    if (sizeBytes * slowness <= this.limitBytes) return
+    const { slot, stopMs } = bigKey(key, keySlot(key), sizeBytes * slowness)
     throw new TribRefusal('BIG_KEYS', [
       `[ERR] Key ${keyText(key)} (slot ${slot}) takes about ${Math.round(sizeBytes / 1e6)} MB: its node would stop for about ${(stopMs / 1000).toFixed(1)} s to load it, and a replica might replace that node.`,
       `      Raise cluster-node-timeout to ${Math.ceil(stopMs / 200) * 1000} (trib set-timeout), or take the risk with --move-big-keys.`,

@@ -19,7 +19,7 @@ import { refuseEarlyFieldExpiry } from './clocks.ts'
 import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
-import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom } from './room.ts'
+import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom, unmeasuredWarning } from './room.ts'
 import { refuseWithoutDisk, replicasToWrite } from './takes-writes.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
@@ -191,7 +191,10 @@ async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allow
   let sizeBytes = 0
   for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)), await keysToMeasure(source, room.freeBytes / moves.length), signal)
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
-  if (room.evicts && allowsEviction !== true) return { obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }
+  if (room.evicts && allowsEviction !== true) {
+    const warnings = await Promise.all(moves.map(({ source }) => unmeasuredWarning(source, target.name, room)))
+    return { warning: warnings.find((text) => text !== undefined), obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }
+  }
   return { warning, obstacle: sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM ? `${target.name} has little room left under maxmemory.` : undefined }
 }
 

@@ -2,7 +2,7 @@ import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleNames } from '../key-sample.ts'
-import { keySizes } from '../mover/key-sizes.ts'
+import { keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -38,6 +38,12 @@ export async function unknownRoom(node: TribNode): Promise<string | undefined> {
   return (await memoryFacts(node)) === undefined ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.` : undefined
 }
 
+/** A warning if one key of the source might be larger than all the room of a target that evicts. @throws ConnectFailure */
+export async function unmeasuredWarning(source: TribNode, targetName: string, room: Room): Promise<string | undefined> {
+  if (!room.evicts || (await keysToMeasure(source, room.freeBytes)) === SAMPLE_KEYS || (await mayMeasureKeys(source))) return undefined
+  return `This user may not measure keys at ${source.name} (MEMORY USAGE). If one that is no string is larger than the room at ${targetName}, that node evicts keys.`
+}
+
 /** A warning for a node that has no room even for trib's connections and the packets of a move. @throws ConnectFailure */
 export async function fullNodeWarning(node: TribNode): Promise<string | undefined> {
   const room = await roomAt(node)
@@ -60,7 +66,7 @@ export async function keysToMeasure(source: TribNode, freeBytes: number): Promis
 }
 
 /**
- * The memory that a node's keys of some slots take, by MEMORY USAGE. Where that is forbidden, by the node's bytes per key.
+ * The memory that a node's keys of some slots take, by MEMORY USAGE. A key that can't be measured counts with the node's bytes per key.
  * @param counts how many keys the node has of each slot
  * @param most above this many keys, a sample is measured
  * @throws TribRefusal, ConnectFailure
@@ -70,7 +76,9 @@ export async function sizeOfKeys(node: TribNode, counts: ReadonlyMap<number, num
   for await (const { database, names } of sampleNames(node, counts, most)) {
     refuseStopped(signal)
     measuredCount += names.length
-    for (const size of await keySizes(database, names)) measuredBytes += size
+    const sizes = await keySizes(database, names)
+    const usualBytes = sizes.includes(0) ? await bytesPerKey(node) : 0
+    for (const size of sizes) measuredBytes += size || usualBytes
   }
   const keyCount = [...counts.values()].reduce((sum, count) => sum + count, 0)
   return Math.round(keyCount * (measuredBytes > 0 ? measuredBytes / measuredCount : await bytesPerKey(node)))

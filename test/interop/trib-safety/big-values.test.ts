@@ -90,3 +90,17 @@ it.skipIf(isKindMissing('redis-7.4', 'big values'))('dry runs send a node that e
   for (const args of [from, ['restore', cluster.address(0), backup]]) expect((await cluster.trib(...args, '--dry-run')).stderr).toContain('It would evict keys')
   expect(await numberIn(owner, 'evicted_keys')).toBe(0)
 })
+
+it.skipIf(isKindMissing('redis-7.4', 'big values'))('without MEMORY USAGE, a string is judged by its length, and other keys get a warning', async () => {
+  const { cluster } = await withServer()
+  const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
+  await source.call('setrange', 'b', 15_000_000, 'x')
+  await source.call('hset', 'f', 'field', 'value')
+  await fill(source, Array.from({ length: 5000 }, (_, i) => `{bar}${i}`), 'value')
+  for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-memory')
+  await leaveRoom(target, 8_000_000)
+  const move = async (key: string) => cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', await source.text('cluster', 'keyslot', key), '--yes')
+  expect(await move('b')).toMatchObject({ code: 1, stderr: expect.stringContaining('It would evict keys') as string })
+  const { code, stdout, stderr } = await move('f')
+  expect([code, stdout + stderr, await numberIn(target, 'evicted_keys')]).toEqual([0, expect.stringContaining('may not measure keys'), 0])
+})

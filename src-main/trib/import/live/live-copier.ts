@@ -30,6 +30,8 @@ const BATCH_BYTES = 4_000_000
 /** How long keys may wait for a node of the cluster that doesn't answer, or for a slot that is moving. */
 const CLUSTER_PATIENCE_MS = 90_000
 const TRY_AGAIN_MS = 100
+/** The script that places a copy also reads all its elements for the seal. */
+const SEAL_SLOWNESS = 4
 
 export interface CopierParts {
   readonly source: LiveSource
@@ -226,7 +228,7 @@ export class LiveCopier {
   private async place(copies: readonly ComingCopy[]): Promise<void> {
     if (copies.length === 0) return
     const { source, cluster, record, replace } = this.parts
-    cluster.big.refusePayloads(copies)
+    cluster.big.refusePayloads(copies, SEAL_SLOWNESS)
     record.sent(copies.map(({ key }) => key), copies.map(({ dump }) => dump))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
       const aheadMs = await cluster.clockAhead(source.node, owner)
