@@ -376,11 +376,22 @@ export async function refuseLosingClaims(claimant: TribNode, slots: readonly num
  * @throws TribRefusal NEEDS_FIX, ConnectFailure
  */
 export async function refuseLosingRivals(replica: TribNode, others: readonly TribNode[]): Promise<void> {
-  const { myself, lines } = await replica.view()
-  const primary = lines.find(({ nodeId }) => nodeId === myself.primaryId)
-  const rival = await rivalWithKeys(slotsOf(primary?.slotRanges ?? []), others, myself.primaryId)
-  if (rival === undefined) return
-  throw new TribRefusal('NEEDS_FIX', [`[ERR] ${rival.words}, which it would delete if ${replica.name} took over from its master.`, `      Send CLUSTER DELSLOTS ${rival.slot} to ${rival.name} first. The keys stay there, and slotscope trib fix brings them to the slot's owner.`])
+  for (const startedAt = performance.now(); ; await delay(POLL_MS)) {
+    const { myself, lines } = await replica.view()
+    const primary = lines.find(({ nodeId }) => nodeId === myself.primaryId)
+    const rival = await rivalWithKeys(slotsOf(primary?.slotRanges ?? []), others, myself.primaryId)
+    if (rival === undefined) return
+    const danger = `[ERR] ${rival.words}, which it would delete if ${replica.name} took over from its master.`
+    if (!(await disowns(myself.primaryId, rival.slot, others))) throw new TribRefusal('NEEDS_FIX', [danger, `      Send CLUSTER DELSLOTS ${rival.slot} to ${rival.name} first. The keys stay there, and slotscope trib fix brings them to the slot's owner.`])
+    // A Valkey replica that catches up replays old changes of slots, until gossip corrects it.
+    if (performance.now() - startedAt > GOSSIP_MS) throw new TribRefusal('NEEDS_FIX', [danger, '      The replica has an old view of that slot. Try again when slotscope trib check finds that all nodes agree.'])
+  }
+}
+
+/** Whether that node is among these, and says that it does not serve the slot. */
+async function disowns(nodeId: string | undefined, slot: number, nodes: readonly TribNode[]): Promise<boolean> {
+  const views = await Promise.all(nodes.map((node) => node.view()))
+  return views.some(({ myself }) => myself.nodeId === nodeId && !slotsOf(myself.slotRanges).includes(slot))
 }
 
 interface Rival {

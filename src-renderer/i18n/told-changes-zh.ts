@@ -123,6 +123,7 @@ const WARNINGS: readonly Rule[] = [
   [/^The RDB file of (\S+), if it has one, may still have keys.*$/, (node) => `${node} 的 RDB 文件（如果有）可能仍含有重置之前的键。请在该节点重启之前将其删除。`],
   [/^(\S+) acts as a primary, too\..*$/, (node) => `${node} 也在充当主节点。客户端写入那里的数据没有被复制。`],
   [/^This user may not measure keys at (\S+) \(MEMORY USAGE\)\. .* room at (\S+), that node evicts keys\.$/, (source, target) => `此用户无权在 ${source} 上测量键的大小（MEMORY USAGE）。如果某个非字符串键大于 ${target} 的剩余空间，该节点会淘汰键。`],
+  [/^The replica has an old view of that slot\..*$/, '该副本对这个槽的认识已过时。请在 slotscope trib check 确认所有节点一致后重试。'],
   [/^(\S+) refuses CONFIG\. If it becomes the primary.*$/, (replica) => `${replica} 拒绝 CONFIG。如果它成为主节点，就会接受写入。`],
   [/^Operation (\S+) has brought keys since\..*$/, (operation) => `此后操作 ${operation} 写入了一些键。如果其中某个键的名称和值与本次导入的副本相同，现在只有源服务器上还有它。`],
   [/^Key (.+) \(slot (\d+)\) takes about (\d+) MB: its node would stop for about ([\d.]+) s.*$/s, (key, slot, size, seconds) => `键 ${key}（槽 ${slot}）约占用 ${size} MB：加载它会使节点停顿约 ${seconds} 秒，副本可能因此取代该节点。`],
