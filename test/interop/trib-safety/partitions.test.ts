@@ -7,7 +7,7 @@ import { until } from '../../support/until.ts'
 import { startSentinel } from '../sentinel/real-sentinel.ts'
 import { slotsAt, threePrimaries } from './filled-cluster.ts'
 import { withServer } from './import-lab.ts'
-import { expectSuccess } from './move-lab.ts'
+import { expectSuccess, fillSlots, keysOfSlots } from './move-lab.ts'
 
 const KIND = 'redis-7.4'
 const DROP_ALL_PACKETS = -2
@@ -39,6 +39,18 @@ describe.skipIf(isKindMissing(KIND, 'network partitions') || isKindMissing('valk
     for (const primary of cluster.nodes.slice(0, 2)) await primary.crash()
     const refused = await cluster.trib('fix', cluster.address(3), '--yes')
     expect([refused.code, refused.stderr, await slotsAt(replica)]).toEqual([1, expect.stringContaining('Only 1 of 3 masters can be reached'), ''])
+  })
+
+  it('does not take over with an old view of a slot, whose owner is not told to give it up', async () => {
+    const { cluster, source, replica } = await withReplica('valkey-9', ['--cluster-node-timeout', '15000'])
+    await replica.call('debug', 'drop-cluster-packet-filter', DROP_ALL_PACKETS)
+    const owner = cluster.nodes[1]!
+    await owner.call('cluster', 'setslot', 0, 'importing', cluster.ids[0]!)
+    await owner.call('cluster', 'setslot', 0, 'node', cluster.ids[1]!)
+    await until('its primary has heard of it', async () => (await slotsAt(source)).startsWith('1-'), 20_000)
+    await fillSlots(owner, [0], 1)
+    const { code, stdout, stderr } = await cluster.trib('failover', cluster.address(3), '--takeover', '--yes')
+    expect([code, stdout + stderr, await keysOfSlots(owner, [0])]).toEqual([1, expect.stringContaining('The replica has an old view of that slot'), 1])
   })
 
   it('is not backed up together with the primary that has replaced it', async () => {

@@ -280,7 +280,7 @@ describe('the switch-over', () => {
     await run()
     expect([locks(), told('warning')]).toEqual([[LOCKED, LOCKED, '0'], [
       expect.stringMatching(/:7004 can't be reached \(.*another machine.*If it becomes the primary, it takes writes/),
-      expect.stringContaining('After a restart, 127.0.0.1:7001, 127.0.0.1:7003 would take writes again'),
+      expect.stringContaining('After a restart, 127.0.0.1:7001 would take writes again'),
     ]])
   })
 

@@ -55,7 +55,7 @@ export class PaperStream extends Duplex {
 
 function encode(reply: Reply): string {
   if (reply === null) return '$-1\r\n'
-  if (reply instanceof Error) return `-${reply.message}\r\n`
+  if (reply instanceof Error) return `-${reply.message.replace(/[\r\n]/g, ' ')}\r\n`
   if (typeof reply === 'number') return `:${reply}\r\n`
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`
   return `*${reply.length}\r\n${reply.map(encode).join('')}`
