@@ -1,4 +1,5 @@
 import type { Bytes } from '../engine/bytes.ts'
+import { briefPortions, portionsOf } from './mover/brief-portions.ts'
 import { keySizes } from './mover/key-sizes.ts'
 import { roomAt } from './preflight/room.ts'
 import type { TribNode } from './trib-node.ts'
@@ -21,18 +22,9 @@ export async function readableBytes(node: TribNode): Promise<number> {
  */
 export async function readPortions(node: TribNode, keys: readonly Bytes[]): Promise<(readonly Bytes[])[]> {
   const mostBytes = keys.length > 1 ? await readableBytes(node) : Infinity
-  if (mostBytes === Infinity) return [keys]
-  const sizes = await keySizes(node, keys, true)
+  const brief = await briefPortions(node, keys, (key) => key)
+  if (mostBytes === Infinity) return brief
   const portions: Bytes[][] = []
-  let leftBytes = 0
-  for (const [i, key] of keys.entries()) {
-    const sizeBytes = sizes[i] || mostBytes / UNMEASURED_KEYS
-    if (sizeBytes > leftBytes) {
-      portions.push([])
-      leftBytes = mostBytes
-    }
-    portions.at(-1)!.push(key)
-    leftBytes -= sizeBytes
-  }
+  for (const some of brief) portions.push(...portionsOf(some, (await keySizes(node, some)).map((size) => size || mostBytes / UNMEASURED_KEYS), mostBytes))
   return portions
 }

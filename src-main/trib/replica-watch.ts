@@ -102,6 +102,14 @@ export class ReplicaWatch {
   }
 }
 
+/** What the replicas of a primary say of its place. */
+export function takeoverIn({ replicas }: ShardLook, primaryId: string): { readonly successor: { readonly name: string } | undefined; readonly isSuspected: boolean } {
+  return {
+    successor: replicas.find(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0),
+    isSuspected: replicas.some(({ lines }) => lines.some(({ nodeId, flags }) => nodeId === primaryId && (flags.has('fail') || flags.has('fail?')))),
+  }
+}
+
 function inTime<T>(answer: Promise<T>): Promise<T | undefined> {
   return Promise.race([answer, delay(ANSWER_MS, undefined, { ref: false })])
 }

@@ -8,6 +8,7 @@ import { keyCountOf } from './databases.ts'
 import type { TribListener } from './event.ts'
 import { STREAM_WITHOUT_PRODUCER_IDS } from './import/live/stream-seal.ts'
 import { refuseLastCopies } from './last-copies.ts'
+import { briefPortions } from './mover/brief-portions.ts'
 import { countKeys } from './mover/slot-commands.ts'
 import { waitForTrim, type Waiting } from './node-keys.ts'
 import type { OperationContext } from './operation/operation-context.ts'
@@ -239,6 +240,9 @@ if placed.err then return placed end
 return look(false)`
 const SEALED_COPY_SHA = createHash('sha1').update(SEALED_COPY_SCRIPT, 'latin1').digest('hex')
 
+/** The script reads all elements of a copy for its seal, which takes this many times as long as to load it. */
+export const SEAL_SLOWNESS = 4
+
 /** A copy that a live import has left in the cluster. */
 export interface SealedCopy {
   readonly key: Bytes
@@ -303,6 +307,12 @@ export async function takeBackCopies({ source, owner, copies, whose, onEvent }: 
 
 /** Runs the script for each key. A node that doesn't know it gets it first. */
 async function onSealedCopies(owner: TribNode, calls: readonly (readonly Bytes[])[]): Promise<CopyOutcome[]> {
+  const outcomes: CopyOutcome[][] = []
+  for (const some of await briefPortions(owner, calls, ([key]) => key!, SEAL_SLOWNESS)) outcomes.push(await runSealScript(owner, some))
+  return outcomes.flat()
+}
+
+async function runSealScript(owner: TribNode, calls: readonly (readonly Bytes[])[]): Promise<CopyOutcome[]> {
   const send = (some: readonly (readonly Bytes[])[]): Promise<RespValue[]> => owner.sendAll(some.map((args) => ['EVALSHA', SEALED_COPY_SHA, '1', ...args]), PATIENT_MS)
   const replies = await send(calls)
   const unknown = calls.filter((_, i) => isWithoutScript(replies[i]))

@@ -29,6 +29,11 @@ export interface ServerFacts {
    * packet of the old owner then takes the slot back, and the new owner deletes its keys.
    */
   readonly keepsDoubts: boolean
+  /**
+   * How many ranges of slots one atomic migration may name. Valkey 9.0 writes to freed memory, at both ends and at the target's replicas, when
+   * they don't fit into the buffer that it has (valkey#3283). Eight always do.
+   */
+  readonly mostMigrationRanges: number
   /** Whether it is an embedded node. */
   readonly isOurs: boolean
   /** Make and version, as `Valkey 9.0.3`. Undefined if INFO is forbidden. */
@@ -76,6 +81,7 @@ export function readServerFacts(infoServer: string): ServerFacts {
     dropsStrays: !isRedisOrOurs && (valkeyVersion ?? Infinity) >= 9_000_000,
     takesUnclaimedImports: !isRedisOrOurs,
     keepsDoubts: redisVersion !== undefined && redisVersion >= 7_000_012 && redisVersion <= 7_002_001,
+    mostMigrationRanges: isRedisOrOurs || (valkeyVersion ?? 0) >= 9_001_000 ? Infinity : 8,
     isOurs: fields.get('server_name') === 'slotscope',
   }
 }

@@ -3,13 +3,13 @@ import type { Draw } from './draw.ts'
 import { isUnsynced } from './drawn-hazards.ts'
 
 /** What trib is right to refuse for. */
-export const HAZARDS = ['stray keys', 'missing module', 'unloadable', 'no room', 'unsynced replica'] as const
+export const HAZARDS = ['stray keys', 'unfit replica', 'unloadable', 'no room', 'unsynced replica'] as const
 export type Hazard = (typeof HAZARDS)[number]
 
 /** A refusal has to name its reason. */
 const NAMED_BY: Readonly<Record<Hazard, RegExp>> = {
   'stray keys': /trib fix/,
-  'missing module': /cluster-allow-replica-migration/,
+  'unfit replica': /cluster-allow-replica-migration/,
   'unloadable': /older|cannot (read|load)|can't (read|load)|payload|Bad data|not (have|hold)|sync|link/i,
   'no room': /memory|OOM/,
   'unsynced replica': /sync|link|not (have|hold)/i,
@@ -20,7 +20,7 @@ export function explainingHazard(draw: Draw, subcommand: string, error: string, 
   const isRollback = subcommand === 'rollback'
   const isDrawn: Readonly<Record<Hazard, boolean>> = {
     'stray keys': draw.strays !== undefined,
-    'missing module': exitsAsReplica(isRollback ? draw.versions : reversed(draw.versions)),
+    'unfit replica': isRollback ? exitsAsReplica(draw.versions) : !isLoadable(reversed(draw.versions)),
     'unloadable': !isLoadable(isRollback ? reversed(draw.versions) : draw.versions),
     'no room': draw.memoryLimit?.isTight === true,
     'unsynced replica': draw.operation.name === 'failover' && isUnsynced(draw.replicas),

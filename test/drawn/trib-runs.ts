@@ -63,7 +63,7 @@ export class TribRuns {
     this.lifted.add(hazard)
     if (hazard === 'no room') this.complaints.push(...(await this.cluster.liftMemoryLimits()))
     else if (hazard === 'unsynced replica') await this.cluster.letReplicasSync()
-    else if (hazard === 'missing module') for (const node of this.cluster.nodes) await node.call('config', 'set', 'cluster-allow-replica-migration', 'no')
+    else if (hazard === 'unfit replica') for (const node of this.cluster.nodes) await node.call('config', 'set', 'cluster-allow-replica-migration', 'no')
     else if (hazard === 'stray keys') await this.repair()
   }
 

@@ -2,6 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
+import { briefPortions } from '../mover/brief-portions.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
@@ -97,12 +98,17 @@ export class BringBack {
       const dropped = new Set(isSettled || isChecked ? await dropEqualCopies({ holder: owner, owner: this.source, keys: [...busy], onEvent: this.context.onEvent }) : [])
       count += dropped.size
       if (isSettled) this.left.push(...[...busy].filter((key) => !dropped.has(key)).map(keyText))
-      const free = here.filter((key) => !busy.has(key))
-      while (free.length > 0) {
-        const some = free.splice(0, this.room?.mostKeysAtOnce ?? free.length)
-        await this.room?.admit(some.length, await keySizes(owner, some))
-        count += await this.send(owner, ownerId, some)
-      }
+      for (const brief of await briefPortions(owner, here.filter((key) => !busy.has(key)), (key) => key)) count += await this.sendWithinRoom(owner, ownerId, [...brief])
+    }
+    return count
+  }
+
+  private async sendWithinRoom(owner: TribNode, ownerId: string, left: Bytes[]): Promise<number> {
+    let count = 0
+    while (left.length > 0) {
+      const some = left.splice(0, this.room?.mostKeysAtOnce ?? left.length)
+      await this.room?.admit(some.length, await keySizes(owner, some))
+      count += await this.send(owner, ownerId, some)
     }
     return count
   }

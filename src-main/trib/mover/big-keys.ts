@@ -17,12 +17,17 @@ const USUAL_NODE_TIMEOUT_MS = 15_000
 /** Knows from which size on a key of one node is too big to be moved without asking. */
 export class BigKeyWatch {
   readonly limitBytes: number
-  /** False if all data of the node together is below the limit. Then none of its keys needs checking. */
-  readonly isNeeded: boolean
+  /** Of all the node's data; Infinity if it doesn't say. */
+  readonly usedBytes: number
 
-  private constructor(limitBytes: number, isNeeded: boolean) {
+  private constructor(limitBytes: number, usedBytes: number) {
     this.limitBytes = limitBytes
-    this.isNeeded = isNeeded
+    this.usedBytes = usedBytes
+  }
+
+  /** False if all data of the node together is below the limit. Then none of its keys needs checking. */
+  get isNeeded(): boolean {
+    return this.usedBytes > this.limitBytes
   }
 
   /** @param member the node of the cluster whose timeout counts */
@@ -30,7 +35,7 @@ export class BigKeyWatch {
     const [limitBytes, info] = await Promise.all([bigKeyLimitBytes(member), node.send(['INFO', 'memory'], PATIENT_MS)])
     const fields = parseInfoFields(replyBytes(info) ?? '')
     const usedBytes = Number(fields.get('used_memory_dataset') ?? fields.get('used_memory') ?? Infinity)
-    return new BigKeyWatch(limitBytes, usedBytes > limitBytes)
+    return new BigKeyWatch(limitBytes, usedBytes)
   }
 
   /** The keys that are too big, with their sizes. */

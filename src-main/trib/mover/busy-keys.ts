@@ -3,6 +3,7 @@ import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { lookAtKeys } from '../key-sample.ts'
 import type { TribNode } from '../trib-node.ts'
+import { briefPortions } from './brief-portions.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 import { typesOf, valueTexts } from './value-texts.ts'
 
@@ -23,7 +24,12 @@ export interface BusyKeys {
  * are always read. Their digests leave out consumer groups or the vectors of a vector set, and that of a sparse array blocks the server.
  */
 export async function compareBusyKeys(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
-  if (keys.length === 0) return { same: [], different: [] }
+  const found: BusyKeys[] = []
+  for (const some of keys.length === 0 ? [] : await briefPortions(source, keys, (key) => key)) found.push(await comparePortion(source, target, some))
+  return { same: found.flatMap(({ same }) => same), different: found.flatMap(({ different }) => different) }
+}
+
+async function comparePortion(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
   const types = await typesOf(source, keys)
   const { true: plain = [], false: others = [] } = Object.groupBy(keys, (_, i) => String(WHOLLY_DIGESTED.includes(types[i]!)) as 'true' | 'false')
   const byDigest = plain.length === 0 ? undefined : await digests(source, target, plain)

@@ -3,14 +3,14 @@ import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'
-import { ReplicaWatch } from '../replica-watch.ts'
+import { ReplicaWatch, takeoverIn } from '../replica-watch.ts'
 import type { TribNode } from '../trib-node.ts'
 import { DEFAULT_MOVE_SETTINGS } from './move-settings.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 import { UnreplicatedKeys } from './unreplicated-keys.ts'
 
 /** An election begins no sooner than this after a primary has failed. */
-const CONFIRMED_MS = 500
+export const CONFIRMED_MS = 500
 /** A primary that is cut off answers only until its node timeout, so its keys must be saved well before. */
 const SAVE_AFTER_MS = 500
 const POLL_MS = 10
@@ -122,11 +122,11 @@ export class FailoverGuard {
     const [startedAtMs, batchCount] = [performance.now(), unreplicated.batchCount]
     let [awaitedOffset, hasReplicas] = [Infinity, false]
     await waitFor(this.context, async () => {
-      const { replicas, offset, replicatedOffset } = await this.replicas.look()
+      const look = await this.replicas.look()
+      const { offset, replicatedOffset } = look
       awaitedOffset = Math.min(awaitedOffset, offset)
       hasReplicas = replicatedOffset !== Infinity
-      const successor = replicas.find(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0)
-      const isSuspected = replicas.some(({ lines }) => lines.some(({ nodeId, flags }) => nodeId === this.targetId && (flags.has('fail') || flags.has('fail?'))))
+      const { successor, isSuspected } = takeoverIn(look, this.targetId)
       const isBehind = replicatedOffset < awaitedOffset
       if (successor !== undefined || isSuspected || (isBehind && performance.now() - startedAtMs > SAVE_AFTER_MS)) await unreplicated.save()
       if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`, ...unreplicated.advice])

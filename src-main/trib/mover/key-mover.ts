@@ -11,6 +11,7 @@ import { BatchSize } from './batch-size.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { counted } from '../transcript/counted.ts'
 import { keySizes } from './key-sizes.ts'
+import { briefPortions } from './brief-portions.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { FailoverGuard } from './failover-guard.ts'
 import { shortenFarExpiries } from './far-expiries.ts'
@@ -55,11 +56,12 @@ export class KeyMover {
   /**
    * Moves keys slot by slot, because MIGRATE takes keys of one slot only. The commands for slots with few keys go out in one write.
    * When the operation is stopped, the keys go on for a moment without the throttle, so that their slots can be closed.
+   * @param areLight the caller has measured the keys, and all of them fit into one write
    * @throws TribRefusal BUSY_KEYS, MOVE_FAILED, CANCELLED
    */
-  async move(keysBySlot: readonly (readonly Bytes[])[]): Promise<void> {
+  async move(keysBySlot: readonly (readonly Bytes[])[], { areLight = false } = {}): Promise<void> {
     const { meter, signal } = this.context
-    for (const turn of this.turns(keysBySlot)) {
+    for await (const turn of areLight ? this.turns(keysBySlot) : this.briefTurns(keysBySlot)) {
       if (isGraceOver(signal)) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.', '      Their slot stays open until you resume or roll back.'])
       const keyCount = turn.reduce((sum, batch) => sum + batch.length, 0)
       await meter.admit(keyCount, signal, () => keySizes(this.ends.source, turn.flat()), this.ends.target.name)
@@ -67,6 +69,13 @@ export class KeyMover {
       await this.migrate(turn)
       this.batch.learn(keyCount, performance.now() - startedAt)
       meter.keysMoved(keyCount)
+    }
+  }
+
+  private async *briefTurns(keysBySlot: readonly (readonly Bytes[])[]): AsyncGenerator<Bytes[][]> {
+    const placed = keysBySlot.flatMap((keys, at) => keys.map((key) => ({ key, at })))
+    for (const portion of await briefPortions(this.ends.source, placed, ({ key }) => key)) {
+      yield* this.turns([...Map.groupBy(portion, ({ at }) => at).values()].map((own) => own.map(({ key }) => key)))
     }
   }
 

@@ -15,14 +15,10 @@ const STRING_OVERHEAD_BYTES = 48
 /**
  * Sizes of the keys by MEMORY USAGE, in their order. By default a server judges by five elements, and may miss most of a key. So that estimate
  * only decides how many keys are measured at a time. Where the command is forbidden, strings go by their length, and other keys count as 0.
- * @param isImporting their slot, so the node shows them only after ASKING
  * @throws ConnectFailure
  */
-export async function keySizes(node: TribNode, keys: readonly Bytes[], isImporting = false): Promise<number[]> {
-  const ask = async (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> => {
-    const replies = await node.sendAll(some.flatMap((key) => (isImporting ? [['ASKING'], command(key)] : [command(key)])), PATIENT_MS)
-    return replies.filter((_, i) => !isImporting || i % 2 === 1)
-  }
+export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<number[]> {
+  const ask = (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> => askHolder(node, some.map(command))
   const sizes: number[] = []
   let isAllowed = true
   for (let at = 0; at < keys.length; at += BATCH) {
@@ -37,6 +33,13 @@ export async function keySizes(node: TribNode, keys: readonly Bytes[], isImporti
     for (const [i, at] of positions.entries()) sizes[at] = numberIn(measured[i]!) || sizes[at]!
   }
   return sizes
+}
+
+/** A node that is importing a slot shows its keys only after ASKING. */
+async function askHolder(node: TribNode, commands: readonly Bytes[][]): Promise<RespValue[]> {
+  const replies = await node.sendAll(commands, PATIENT_MS)
+  if (!replies.some((reply) => reply.type === 'error' && reply.message.startsWith('MOVED '))) return replies
+  return (await node.sendAll(commands.flatMap((command) => [['ASKING'], command]), PATIENT_MS)).filter((_, i) => i % 2 === 1)
 }
 
 /** @throws ConnectFailure */

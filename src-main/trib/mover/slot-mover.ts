@@ -27,6 +27,7 @@ import { countKeys, countSelected, keysInSlots, setSlots } from './slot-commands
 import { SlotCopier } from './slot-copier.ts'
 import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
 import { refuseFullTarget, tryTarget } from './target-probe.ts'
+import { SourceGuard } from './source-guard.ts'
 import { MOST_COPIED_BYTES } from './worth-copying.ts'
 
 /** How many keys of one slot are fetched at once. */
@@ -62,6 +63,9 @@ export class SlotMover {
   /** Undefined if the user set a batch size for MIGRATE, or if the nodes' clocks can't be compared. */
   private readonly copier: SlotCopier | undefined
   private readonly guard: FailoverGuard
+  private readonly sourceGuard: SourceGuard
+  /** Slots of chunks that are too large for one write. */
+  private readonly heavy = new Set<number>()
   private readonly chunkSize = new ChunkSize()
   private isTargetTried = false
   /** What tells a later process whether the two nodes were restarted or have failed over. */
@@ -75,7 +79,7 @@ export class SlotMover {
   private telling: Promise<void> = Promise.resolve()
   private finishing: Promise<void> = Promise.resolve()
 
-  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly guard: FailoverGuard; readonly sourceRun: string | undefined; readonly targetHistory: string | undefined; readonly clockDifferenceMs: number | undefined }) {
+  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly guard: FailoverGuard; readonly sourceGuard: SourceGuard; readonly sourceRun: string | undefined; readonly targetHistory: string | undefined; readonly clockDifferenceMs: number | undefined }) {
     // A slot that is named twice would be copied twice at the same time.
     this.move = { ...move, slots: [...new Set(move.slots)] }
     this.context = context
@@ -84,6 +88,7 @@ export class SlotMover {
     this.targetAddress = facts.targetAddress
     this.watch = facts.watch
     this.guard = facts.guard
+    this.sourceGuard = facts.sourceGuard
     this.marks = { ownerRun: facts.sourceRun, holderHistory: facts.targetHistory }
     const { onEvent, settings } = context
     this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, guard: facts.guard, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
@@ -96,7 +101,7 @@ export class SlotMover {
     await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
     const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
-    return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), targetHistory: await formerHistoryOf(target), sourceRun: runId, clockDifferenceMs: differenceMs })
+    return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), sourceGuard: await SourceGuard.of(source, context), targetHistory: await formerHistoryOf(target), sourceRun: runId, clockDifferenceMs: differenceMs })
   }
 
   /** @throws TribRefusal; whatever the reason, the journal knows which slots were touched */
@@ -272,6 +277,7 @@ export class SlotMover {
   private async refuseBig({ slots, counts }: SlotChunk): Promise<ReadonlySet<number>> {
     const large = new Set<number>()
     if (!this.watch.isNeeded) return large
+    let chunkBytes = 0
     for (const source of await inEachDatabase(this.source)) {
       for (const [i, slot] of slots.entries()) {
         if (counts[i] === 0) continue
@@ -280,9 +286,12 @@ export class SlotMover {
         const sizes = await keySizes(source, keys)
         const big = this.watch.bigOf(slot, keys, sizes)
         if (big.length > 0 && !this.context.settings.moveBigKeys) throw refuseBigKeys(big, source.name)
-        if (sizes.reduce((sum, size) => sum + size, 0) > MOST_COPIED_BYTES) large.add(slot)
+        const slotBytes = sizes.reduce((sum, size) => sum + size, 0)
+        if (slotBytes > MOST_COPIED_BYTES) large.add(slot)
+        chunkBytes += slotBytes
       }
     }
+    if (chunkBytes > this.watch.limitBytes) for (const slot of slots) this.heavy.add(slot)
     return large
   }
 
@@ -349,7 +358,7 @@ export class SlotMover {
     const busy = slots.filter((_, i) => counts[i]! > 0)
     if (busy.length === 0) return
     const keys = await keysInSlots(source, busy, busy.map(() => FETCH_KEYS))
-    await (await this.keyMoverFor(source)).move(keys)
+    await (await this.keyMoverFor(source)).move(keys, { areLight: !busy.some((slot) => this.heavy.has(slot)) })
   }
 
   private async keyMoverFor(source: TribNode): Promise<KeyMover> {
@@ -366,7 +375,7 @@ export class SlotMover {
    */
   private async handOver(ours: readonly number[], all: readonly number[]): Promise<void> {
     // A node that takes a slot raises its epoch. One that was replaced would win its whole shard back with that.
-    await this.guard.confirm()
+    await Promise.all([this.guard.confirm(), this.sourceGuard.confirm()])
     const atTarget = await takeSlots(this.target, ours, this.move.targetId)
     atTarget.forEach((error, i) => this.refuseError(error, this.target, ours[i]!))
     await tellNewOwner(all, this.move, this.context)

@@ -1,20 +1,25 @@
+import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import type { ClusterView } from '../cluster-view.ts'
+import { countsBySlot, sampleNames } from '../key-sample.ts'
+import { keySizes } from '../mover/key-sizes.ts'
 import { countKeys, PATIENT_MS } from '../mover/slot-commands.ts'
 import type { PlanPrimary } from '../plan/plan-primary.ts'
+import { bytesPerKey } from '../preflight/room.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
 export type LoadMeasure = 'keys' | 'memory' | 'cpu'
+
+const MEASURED_KEYS = 200_000
 
 /** Names of the fields in CLUSTER SLOT-STATS (Valkey 8, Redis 8.2). */
 const STAT_NAMES: Readonly<Record<LoadMeasure, string>> = { keys: 'key-count', memory: 'memory-bytes', cpu: 'cpu-usec' }
 
 /**
  * The load of each slot. Keys are counted. Memory and processor time come from SLOT-STATS, if the server has it. Without it, memory is
- * estimated from the node's bytes per key.
+ * estimated from the sizes of keys.
  * @throws TribRefusal if the servers can't tell
  */
 export async function readSlotLoads(view: ClusterView, primaries: readonly PlanPrimary[], measure: LoadMeasure): Promise<Map<number, number>> {
@@ -32,8 +37,7 @@ async function loadsOfNode(node: TribNode, slots: readonly number[], measure: Lo
   if (stats !== undefined) return slots.map((slot) => [slot, stats.get(slot) ?? 0])
   if (measure === 'cpu') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).`])
   const counts = await countKeys(node, slots)
-  const bytesPerKey = measure === 'memory' ? await meanKeyBytes(node, counts) : 1
-  return slots.map((slot, i) => [slot, counts[i]! * bytesPerKey])
+  return measure === 'memory' ? measuredBytes(node, slots, counts) : slots.map((slot, i) => [slot, counts[i]!])
 }
 
 async function slotStats(node: TribNode, measure: LoadMeasure): Promise<Map<number, number> | undefined> {
@@ -49,8 +53,19 @@ async function slotStats(node: TribNode, measure: LoadMeasure): Promise<Map<numb
   return stats.size === 0 ? undefined : stats
 }
 
-async function meanKeyBytes(node: TribNode, counts: readonly number[]): Promise<number> {
-  const info = parseInfoFields(replyBytes(await node.send(['INFO', 'memory'])) ?? '')
-  const keys = counts.reduce((sum, count) => sum + count, 0)
-  return keys === 0 ? 0 : Number(info.get('used_memory_dataset') ?? 0) / keys
+/** Keys that can't be measured, or that the sample has missed, count with the node's bytes per key. */
+async function measuredBytes(node: TribNode, slots: readonly number[], counts: readonly number[]): Promise<[slot: number, load: number][]> {
+  const found = new Map<number, { readonly keyCount: number; readonly sizeBytes: number }>()
+  const usualBytes = await bytesPerKey(node)
+  for await (const { database, names } of sampleNames(node, countsBySlot(slots, counts), MEASURED_KEYS)) {
+    for (const [i, size] of (await keySizes(database, names)).entries()) {
+      const slot = keySlot(names[i]!)
+      const { keyCount = 0, sizeBytes = 0 } = found.get(slot) ?? {}
+      found.set(slot, { keyCount: keyCount + 1, sizeBytes: sizeBytes + (size || usualBytes) })
+    }
+  }
+  return slots.map((slot, i) => {
+    const { keyCount = 1, sizeBytes = usualBytes } = found.get(slot) ?? {}
+    return [slot, (counts[i]! * sizeBytes) / keyCount]
+  })
 }

@@ -36,7 +36,7 @@ export class BigValues {
   /** For keys at a node that may not serve their slot. @throws TribRefusal BIG_KEYS, ConnectFailure */
   async refuseKeysAt(holder: TribNode, keys: readonly Bytes[]): Promise<void> {
     if (this.limitBytes === Infinity) return
-    for (const [i, sizeBytes] of (await keySizes(holder, keys, true)).entries()) this.refuse(keys[i]!, sizeBytes)
+    for (const [i, sizeBytes] of (await keySizes(holder, keys)).entries()) this.refuse(keys[i]!, sizeBytes)
   }
 
   private refuse(key: Bytes, sizeBytes: number, slowness = 1): void {

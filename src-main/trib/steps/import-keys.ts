@@ -18,6 +18,7 @@ import { SlotOwners } from '../import/slot-owners.ts'
 import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/key-sizes.ts'
+import { briefPortions } from '../mover/brief-portions.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
@@ -126,7 +127,9 @@ class ImportRun {
     this.context.meter.expect(0, keyCount)
     for await (const keys of scanKeys(this.source)) {
       refuseStopped(this.context.signal)
-      for (const some of this.context.meter.portions(await bigKeys.without(await this.notCopied(keys)))) await this.importBatch(some)
+      for (const brief of await briefPortions(this.source, await bigKeys.without(await this.notCopied(keys)), (key) => key)) {
+        for (const some of this.context.meter.portions(brief)) await this.importBatch(some)
+      }
     }
     await Promise.all(guards.map((guard) => guard.finish()))
     this.overwritten?.tell(this.context.nodes.nameOf(this.owners.nodeIds[0]!))

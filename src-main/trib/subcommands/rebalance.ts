@@ -31,6 +31,10 @@ export function rebalance(request: RebalanceRequest): Promise<ChangeOutcome> {
     const weights = await readWeights(view, request.weights ?? [])
     refuseUnhealthy(view, { onEvent: request.onEvent, isBrief: true }, 'rebalancing')
     const involved = involvedPrimaries(view, weights, request.useEmptyMasters === true)
+    for (const { node, myself } of view.loaded) {
+      const isLeftOut = (weights.get(myself.nodeId) ?? 0) > 0 && !involved.some(({ nodeId }) => nodeId === myself.nodeId)
+      if (isLeftOut) request.onEvent({ kind: 'warning', text: `${node.name} has no slots, so its weight counts only with --use-empty-masters.` })
+    }
     const moves = await planned(view, involved, request)
     if (moves === undefined) return 'nothing-to-do'
     if (request.isSimulation === true) return simulate(view, moves, request)
@@ -67,7 +71,7 @@ async function readWeights(view: ClusterView, texts: readonly string[]): Promise
   const weights = new Map<string, number>()
   for (const text of texts) {
     const equals = text.lastIndexOf('=')
-    const weight = Number(text.slice(equals + 1))
+    const weight = Number(text.slice(equals + 1).trim() || NaN)
     if (equals < 1 || !Number.isFinite(weight) || weight < 0) throw new TribRefusal('BAD_ARGUMENT', [`*** invalid input ${text}`])
     const name = text.slice(0, equals)
     const found = await findNode(view, name)

@@ -162,9 +162,19 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
 })
 
 describe.skipIf((['redis-7.2', 'redis-8.8', 'valkey-9'] as const).some((kind) => isKindMissing(kind, WHAT)))('a node that is to be a replica', () => {
-  it('is named in the plan if it is too old for its primary', async () => {
+  it('is refused if it would follow a newer receiver of its last slot, until the advice is followed', async () => {
+    const { cluster, source, target } = await threePrimaries(['redis-7.2', 'redis-8.8'])
+    await source.call('set', 'b', 'value')
+    const draining = ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-5460', '--yes']
+    expect(await cluster.trib(...draining)).toMatchObject({ code: 1, stderr: expect.stringContaining('too old to sync') })
+    await source.call('config', 'set', 'cluster-allow-replica-migration', 'no')
+    expectSuccess(await cluster.trib(...draining))
+    expect([await target.call('get', 'b'), await source.text('info', 'replication')]).toEqual(['value', expect.stringContaining('role:master')])
+  })
+
+  it('is refused if it is too old for its primary', async () => {
     const { cluster } = await threePrimaries(['redis-8.8', 'redis-8.8', 'redis-8.8', 'redis-7.2'], 1)
-    expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--dry-run')).stdout).toContain('will not be able to sync')
+    expect(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('too old to sync') })
   })
 
   it('is refused if it lacks a database, and so is a new shard', async () => {

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { briefPortions } from '../../mover/brief-portions.ts'
 import { keySizes } from '../../mover/key-sizes.ts'
 import { compareBusyKeys } from '../../mover/busy-keys.ts'
 import type { Bytes } from '../../../engine/bytes.ts'
@@ -12,7 +13,7 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { refuseFieldsAt } from '../../preflight/clocks.ts'
 import { readableBytes, readPortions } from '../../read-portions.ts'
 import { TribRefusal } from '../../refusal.ts'
-import { placeCopies, sealsAt, takeBackCopies, type CopyOutcome, type NewCopy } from '../../safe-deletion.ts'
+import { placeCopies, SEAL_SLOWNESS, sealsAt, takeBackCopies, type CopyOutcome, type NewCopy } from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { PATIENT_MS } from '../../mover/slot-commands.ts'
 import type { TribNode } from '../../trib-node.ts'
@@ -30,8 +31,6 @@ const BATCH_BYTES = 4_000_000
 /** How long keys may wait for a node of the cluster that doesn't answer, or for a slot that is moving. */
 const CLUSTER_PATIENCE_MS = 90_000
 const TRY_AGAIN_MS = 100
-/** The script that places a copy also reads all its elements for the seal. */
-const SEAL_SLOWNESS = 4
 
 export interface CopierParts {
   readonly source: LiveSource
@@ -153,7 +152,7 @@ export class LiveCopier {
         if (meter === undefined) await memoryGuard?.admit(batch.length, await keySizes(source.node, batch))
         else await meter.admit(batch.length, signal, () => keySizes(source.node, batch))
         this.refuseStopped()
-        for (const portion of isSourceLimited ? await readPortions(source.node, batch) : [batch]) await this.copyBatch(portion, isTold)
+        for (const portion of await (isSourceLimited ? readPortions(source.node, batch) : briefPortions(source.node, batch, (key) => key))) await this.copyBatch(portion, isTold)
         meter?.keysMoved(batch.length)
       }
     }

@@ -1,11 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../../engine/bytes.ts'
+import { least } from '../../../engine/extremes.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { presentPrimary } from '../../operation/present-primary.ts'
 import type { SlotMove } from '../../plan/plan-primary.ts'
 import { rangesOf, slotsOf } from '../../plan/slot-ranges.ts'
 import { refuseWithoutDisk } from '../../preflight/takes-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
+import { ReplicaWatch } from '../../replica-watch.ts'
+import { serverFacts } from '../../server-facts.ts'
+import { reachable } from '../../verify/holders.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
@@ -68,7 +72,8 @@ export class AtomicMover {
     const counts = await countKeys(source, slots)
     this.context.meter.expect(slots.length, counts.reduce((sum, count) => sum + count, 0))
     const first = new Set(await this.context.verification?.firstBatch({ ...this.move, slots }))
-    const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst))]
+    const mostRanges = await this.mostRanges()
+    const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst), mostRanges)]
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       await refuseWithoutDisk(this.ends.target)
@@ -77,6 +82,14 @@ export class AtomicMover {
       if (refusal !== undefined) return { refusal }
     }
     return 'moved'
+  }
+
+  private async mostRanges(): Promise<number> {
+    const { source, target } = this.ends
+    const { nodes } = this.context
+    const { replicaIds } = await ReplicaWatch.of(target, await target.view(), nodes)
+    const replicas = (await reachable(nodes, replicaIds)).map(({ node }) => node)
+    return least((await Promise.all([source, target, ...replicas].map(serverFacts))).map(({ mostMigrationRanges }) => mostMigrationRanges))
   }
 
   private async begin(job: Job): Promise<{ readonly name: Bytes } | { readonly refusal: Bytes }> {
@@ -186,14 +199,17 @@ function wasDisplaced({ outcome, message }: MigrationReport): boolean {
   return outcome === 'cancelled' && message.includes('new import requested')
 }
 
-function* jobsOf(slots: readonly number[], counts: readonly number[]): Generator<Job> {
+function* jobsOf(slots: readonly number[], counts: readonly number[], mostRanges: number): Generator<Job> {
   let first = 0
   let keys = 0
+  let rangeCount = 0
   for (let i = 0; i < slots.length; i++) {
-    if (i > first && keys + counts[i]! > MOST_KEYS) {
+    if (slots[i] !== slots[i - 1]! + 1) rangeCount++
+    if (i > first && (keys + counts[i]! > MOST_KEYS || rangeCount > mostRanges)) {
       yield { slots: slots.slice(first, i), counts: counts.slice(first, i) }
       first = i
       keys = 0
+      rangeCount = 1
     }
     keys += counts[i]!
   }
