@@ -31,7 +31,7 @@ export interface ServerFacts {
   readonly keepsDoubts: boolean
   /**
    * How many ranges of slots one atomic migration may name. Valkey 9.0 writes to freed memory, at both ends and at the target's replicas, when
-   * they don't fit into the buffer that it has (valkey#3283). Eight always do.
+   * they don't fit into the buffer that it has (valkey#3283).
    */
   readonly mostMigrationRanges: number
   /** Whether it is an embedded node. */
@@ -41,6 +41,9 @@ export interface ServerFacts {
   /** The same, if it is newer than any server that the tests run. */
   readonly untestedName: string | undefined
 }
+
+/** So many ranges of slots fit into that buffer whatever their numbers. */
+export const SAFE_RANGE_COUNT = 8
 
 /** The first versions that the tests don't run. */
 const UNTESTED_REDIS = 8_009_000
@@ -81,7 +84,7 @@ export function readServerFacts(infoServer: string): ServerFacts {
     dropsStrays: !isRedisOrOurs && (valkeyVersion ?? Infinity) >= 9_000_000,
     takesUnclaimedImports: !isRedisOrOurs,
     keepsDoubts: redisVersion !== undefined && redisVersion >= 7_000_012 && redisVersion <= 7_002_001,
-    mostMigrationRanges: isRedisOrOurs || (valkeyVersion ?? 0) >= 9_001_000 ? Infinity : 8,
+    mostMigrationRanges: isRedisOrOurs || (valkeyVersion ?? 0) >= 9_001_000 ? Infinity : SAFE_RANGE_COUNT,
     isOurs: fields.get('server_name') === 'slotscope',
   }
 }

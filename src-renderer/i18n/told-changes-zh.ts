@@ -129,6 +129,7 @@ const WARNINGS: readonly Rule[] = [
   [/^Update it first, remove its shard.*$/, '请先升级它、用 trib shrink 移除它所在的分片，或在该分片中将 cluster-allow-replica-migration 设为 no。'],
   [/^Node (\S+) was replaced by its replica (\S+) while it sent keys\.$/, (node, replica) => `${node} 在发送键时被它的副本 ${replica} 取代。`],
   [/^(\S+) has no slots, so its weight counts only.*$/, (node) => `${node} 没有槽，因此只有在使用空主节点（--use-empty-masters）时，它的权重才会生效。`],
+  [/^The load is uneven, but every slot.*$/, '负载不均衡，但每个可迁移的槽都太重，无法使负载均衡。'],
   [/^(\S+) refuses CONFIG\. If it becomes the primary.*$/, (replica) => `${replica} 拒绝 CONFIG。如果它成为主节点，就会接受写入。`],
   [/^Operation (\S+) has brought keys since\..*$/, (operation) => `此后操作 ${operation} 写入了一些键。如果其中某个键的名称和值与本次导入的副本相同，现在只有源服务器上还有它。`],
   [/^Key (.+) \(slot (\d+)\) takes about (\d+) MB: its node would stop for about ([\d.]+) s.*$/s, (key, slot, size, seconds) => `键 ${key}（槽 ${slot}）约占用 ${size} MB：加载它会使节点停顿约 ${seconds} 秒，副本可能因此取代该节点。`],

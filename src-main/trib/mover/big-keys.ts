@@ -1,11 +1,9 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import type { BigKey } from '../event.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
-import { keySizes } from './key-sizes.ts'
+import { datasetBytes, keySizes } from './key-sizes.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 
 /** How much of a large value DUMP, transfer and RESTORE get done, in bytes of memory per millisecond. A cautious estimate. */
@@ -33,9 +31,7 @@ export class BigKeyWatch {
   /** @param member the node of the cluster whose timeout counts */
   static async of(node: TribNode, member = node): Promise<BigKeyWatch> {
     const [limitBytes, info] = await Promise.all([bigKeyLimitBytes(member), node.send(['INFO', 'memory'], PATIENT_MS)])
-    const fields = parseInfoFields(replyBytes(info) ?? '')
-    const usedBytes = Number(fields.get('used_memory_dataset') ?? fields.get('used_memory') ?? Infinity)
-    return new BigKeyWatch(limitBytes, usedBytes)
+    return new BigKeyWatch(limitBytes, datasetBytes(info))
   }
 
   /** The keys that are too big, with their sizes. */

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 
@@ -45,6 +46,12 @@ async function askHolder(node: TribNode, commands: readonly Bytes[][]): Promise<
 /** @throws ConnectFailure */
 export async function mayMeasureKeys(node: TribNode): Promise<boolean> {
   return !isForbidden(await node.send(['MEMORY', 'USAGE', 'slotscope:probe']))
+}
+
+/** The size of all keys by a reply to INFO memory; Infinity if it doesn't say. Redis 8.0 reports a number near 2^64 for little data. */
+export function datasetBytes(info: RespValue): number {
+  const fields = parseInfoFields(replyBytes(info) ?? '')
+  return Math.min(Number(fields.get('used_memory_dataset') ?? Infinity), Number(fields.get('used_memory') ?? Infinity))
 }
 
 const isForbidden = (reply: RespValue): boolean => reply.type === 'error' && /permissions to run|unknown command/i.test(reply.message)

@@ -11,20 +11,16 @@ interface Side {
 
 /**
  * Evens out the load of slots (keys, bytes, processor time) instead of their number. The most loaded primary gives its heaviest slot that
- * fits to the least loaded one, until every primary is within the threshold of its share by weight, or no slot fits.
+ * fits to the least loaded one, until every primary is within the threshold of its share by weight, or no slot of any fits.
  * @param loads by slot; a slot without an entry has no load and stays
  */
 export function planByLoad(primaries: readonly WeightedPrimary[], loads: ReadonlyMap<number, number>, thresholdPercent: number): SlotMove[] {
   const sides = sidesOf(primaries, loads)
   const moved = new Map<string, { sourceId: string; targetId: string; slots: number[] }>()
   for (let i = 0; i < 16384; i++) {
-    const sorted = [...sides].sort((a, b) => b.load - b.wanted - (a.load - a.wanted))
-    const giver = sorted[0]
-    const taker = sorted.at(-1)
-    if (giver === undefined || taker === undefined || giver === taker || !isOver(giver, taker, thresholdPercent)) break
-    const room = Math.min(giver.load - giver.wanted, taker.wanted - taker.load)
-    const at = giver.slots.findIndex(({ load }) => load > 0 && load <= Math.max(room, 0))
-    if (at === -1) break
+    const next = nextMove(sides, thresholdPercent)
+    if (next === undefined) break
+    const { giver, taker, at } = next
     const [given] = giver.slots.splice(at, 1)
     giver.load -= given!.load
     taker.load += given!.load
@@ -35,6 +31,26 @@ export function planByLoad(primaries: readonly WeightedPrimary[], loads: Readonl
   }
   return [...moved.values()].map((move) => ({ ...move, slots: move.slots.sort((a, b) => a - b) }))
 }
+
+/** Whether every primary is within the threshold of its share. */
+export function isEvenlyLoaded(primaries: readonly WeightedPrimary[], loads: ReadonlyMap<number, number>, thresholdPercent: number): boolean {
+  const sorted = bySurplus(sidesOf(primaries, loads))
+  return sorted.length < 2 || !isOver(sorted[0]!, sorted.at(-1)!, thresholdPercent)
+}
+
+/** One heavy slot may keep the most loaded primary from giving any, while the next one still can. */
+function nextMove(sides: readonly Side[], thresholdPercent: number): { readonly giver: Side; readonly taker: Side; readonly at: number } | undefined {
+  const givers = bySurplus(sides)
+  const taker = givers.pop()!
+  for (const giver of givers.filter((one) => isOver(one, taker, thresholdPercent))) {
+    const room = Math.min(giver.load - giver.wanted, taker.wanted - taker.load)
+    const at = giver.slots.findIndex(({ load }) => load > 0 && load <= room)
+    if (at !== -1) return { giver, taker, at }
+  }
+  return undefined
+}
+
+const bySurplus = (sides: readonly Side[]): Side[] => sides.toSorted((a, b) => b.load - b.wanted - (a.load - a.wanted))
 
 function sidesOf(primaries: readonly WeightedPrimary[], loads: ReadonlyMap<number, number>): Side[] {
   const weightTotal = primaries.reduce((sum, { weight }) => sum + weight, 0)

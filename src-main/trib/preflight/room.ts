@@ -2,7 +2,7 @@ import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleNames } from '../key-sample.ts'
-import { keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
+import { datasetBytes, keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -85,8 +85,8 @@ export async function sizeOfKeys(node: TribNode, counts: ReadonlyMap<number, num
 }
 
 export async function bytesPerKey(node: TribNode): Promise<number> {
-  const info = parseInfoFields(replyBytes(await node.send(['INFO', 'memory'])) ?? '')
-  return Number(info.get('used_memory_dataset') ?? 0) / Math.max(1, await node.databaseSize())
+  const sizeBytes = datasetBytes(await node.send(['INFO', 'memory']))
+  return (sizeBytes === Infinity ? 0 : sizeBytes) / Math.max(1, await node.databaseSize())
 }
 
 /**

@@ -3,7 +3,7 @@ import { carryOut, planMoves, refuseUnhealthy, withLoadedCluster, type ChangeOut
 import { findNode } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { readSlotLoads, type LoadMeasure } from '../operation/slot-loads.ts'
-import { planByLoad } from '../plan/load-plan.ts'
+import { isEvenlyLoaded, planByLoad } from '../plan/load-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { planRebalance, type WeightedPrimary } from '../plan/rebalance-plan.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -57,7 +57,8 @@ async function planned(view: ClusterView, involved: readonly WeightedPrimary[], 
 async function plannedByLoad(view: ClusterView, involved: readonly WeightedPrimary[], by: LoadMeasure, thresholdPercent: number, request: RebalanceRequest): Promise<readonly SlotMove[] | undefined> {
   const loads = await readSlotLoads(view, involved, by)
   const plan = planByLoad(involved, loads, thresholdPercent)
-  if (plan.length === 0) return sayBalanced(thresholdPercent, request)
+  if (isEvenlyLoaded(involved, loads, thresholdPercent)) return sayBalanced(thresholdPercent, request)
+  if (plan.length === 0) return void request.onEvent({ kind: 'warning', text: 'The load is uneven, but every slot that could move is too heavy to even it out.' })
   request.onEvent({ kind: 'step', text: `Rebalancing across ${involved.length} nodes by ${by}` })
   return plan
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
 import { fill } from './import-lab.ts'
-import { expectSuccess } from './move-lab.ts'
+import { expectSuccess, fillSlots, slotRun } from './move-lab.ts'
 
 describe.skipIf(isKindMissing('redis-7.4', 'rebalance'))('rebalance', () => {
   it('by memory tells a heavy slot from light ones', async () => {
@@ -12,6 +12,15 @@ describe.skipIf(isKindMissing('redis-7.4', 'rebalance'))('rebalance', () => {
     const { stdout } = await cluster.trib('rebalance', cluster.address(0), '--by', 'memory', '--yes')
     expect([await source.call('exists', 'b'), stdout]).toEqual([1, expect.not.stringMatching(/To move: .* MB/)])
     expect((await sizesOf(source))[0]).toBeLessThan(50)
+  })
+
+  it('evens out the others beside a heavy slot, and does not call the result balanced', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fillSlots(source, [0], 600)
+    await fillSlots(target, slotRun(6000, 50), 10)
+    const rebalance = () => cluster.trib('rebalance', cluster.address(0), '--by', 'keys', '--yes')
+    expectSuccess(await rebalance())
+    expect([await sizesOf(...cluster.nodes), (await rebalance()).stdout]).toEqual([[600, 370, 130], expect.stringContaining('The load is uneven')])
   })
 
   it('refuses a weight without a number, and names one that it leaves out', async () => {

@@ -58,6 +58,6 @@ it('sizes are asked for 500 keys at a time, so that clients get their turn', asy
   const node = await cluster.node(cluster.source)
   const writes: unknown[] = []
   node.tellSent((_, commands) => writes.push(commands))
-  await keySizes(node, Array.from({ length: 1000 }, (_, i) => String(i)))
+  await keySizes(node, Array.from({ length: 1000 }, (_, i) => `{${tagOfSlot(1)}}${i}`))
   expect(writes).toMatchObject([{ length: 500 }, { length: 500 }])
 })

@@ -54,7 +54,7 @@ describe('copies that a killed process left', () => {
     expect(notes()).toEqual([])
     expect(cluster.touched).toEqual([{ slots: [], copies: undefined }])
     // The keys are compared once, and nothing is asked for the sake of MIGRATE.
-    expect(source.heard.filter((command) => /^(DEBUG|CONFIG|INFO (?!memory))/.test(command))).toHaveLength(1)
+    expect(source.heard.filter((command) => /^(DEBUG|CONFIG (?!GET cluster-node-timeout)|INFO (?!memory))/.test(command))).toHaveLength(1)
   })
 
   it('are saved if a client creates their key at the owner right after the comparison', async () => {

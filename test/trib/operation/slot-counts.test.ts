@@ -79,7 +79,7 @@ describe('what slots carry', () => {
     ['measure nothing', []],
     ['measure something else', [[0, ['key-count', 1, 'network-bytes-in', 5]], [1, ['other', 'memory-bytes']], [6], 7]],
   ] as const)('are the share of memory that their keys have where nodes %s', async (_, reply) => {
-    for (const letter of ['a', 'b']) cluster.node(letter).replies['CLUSTER SLOT-STATS'] = reply
+    for (const letter of ['a', 'b']) Object.assign(cluster.node(letter).replies, { 'CLUSTER SLOT-STATS': reply, 'CLUSTER GETKEYSINSLOT': [], 'DBSIZE': 100 })
     cluster.node('a').replies['INFO memory'] = 'used_memory:9999\r\nused_memory_dataset:5000\r\n'
     cluster.node('b').replies['INFO memory'] = new Error('NOPERM')
     expect(await loads('memory')).toEqual({ 0: 500, 1: 1000, 5: 0, 6: 3500, 8: 0, 9: 0 })
@@ -89,6 +89,7 @@ describe('what slots carry', () => {
   it('are nothing at a node without keys', async () => {
     for (const letter of ['a', 'b']) {
       cluster.node(letter).keys.clear()
+      cluster.node(letter).replies['DBSIZE'] = 0
       cluster.node(letter).replies['CLUSTER SLOT-STATS'] = new Error('ERR')
       cluster.node(letter).replies['INFO memory'] = 'used_memory_dataset:5000\r\n'
     }

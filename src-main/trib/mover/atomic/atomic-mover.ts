@@ -8,7 +8,7 @@ import { rangesOf, slotsOf } from '../../plan/slot-ranges.ts'
 import { refuseWithoutDisk } from '../../preflight/takes-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { ReplicaWatch } from '../../replica-watch.ts'
-import { serverFacts } from '../../server-facts.ts'
+import { SAFE_RANGE_COUNT, serverFacts } from '../../server-facts.ts'
 import { reachable } from '../../verify/holders.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
@@ -72,7 +72,7 @@ export class AtomicMover {
     const counts = await countKeys(source, slots)
     this.context.meter.expect(slots.length, counts.reduce((sum, count) => sum + count, 0))
     const first = new Set(await this.context.verification?.firstBatch({ ...this.move, slots }))
-    const mostRanges = await this.mostRanges()
+    const mostRanges = rangesOf(slots).length + first.size > SAFE_RANGE_COUNT ? await this.mostRanges() : Infinity
     const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst), mostRanges)]
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()

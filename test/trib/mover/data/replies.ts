@@ -5,7 +5,7 @@ import type { Bytes } from '../../../../src-main/engine/bytes.ts'
 export const OK = '+OK\r\n'
 
 export function failed(message: Bytes): Bytes {
-  return `-${message}\r\n`
+  return `-${message.replace(/[\r\n]/g, ' ')}\r\n`
 }
 
 export function integer(value: number): Bytes {
