@@ -72,7 +72,7 @@ async function readWeights(view: ClusterView, texts: readonly string[]): Promise
   const weights = new Map<string, number>()
   for (const text of texts) {
     const equals = text.lastIndexOf('=')
-    const weight = Number(text.slice(equals + 1).trim() || NaN)
+    const weight = /=[ \t]*$/.test(text) ? NaN : Number(text.slice(equals + 1))
     if (equals < 1 || !Number.isFinite(weight) || weight < 0) throw new TribRefusal('BAD_ARGUMENT', [`*** invalid input ${text}`])
     const name = text.slice(0, equals)
     const found = await findNode(view, name)
