@@ -14,6 +14,7 @@ import { whatIsThere } from '../safe-deletion.ts'
 import { counted } from '../transcript/counted.ts'
 import type { TribNode } from '../trib-node.ts'
 import { dropEqualCopies } from './equal-copies.ts'
+import { namesOf } from './live/live-words.ts'
 
 /**
  * The end of a rollback: brings back what the import had overwritten. A key that is there stays, so the value that was saved first counts.
@@ -54,10 +55,21 @@ async function clearWay(folders: readonly string[], source: TribNode, owners: Ke
 
 /** Those of these keys that the import has saved, and not overwritten yet. @throws TribRefusal, ConnectFailure */
 export async function notOverwritten(keys: ReadonlySet<Bytes>, context: OperationContext): Promise<Bytes[]> {
+  return keys.size === 0 ? [] : withFormerValues((key) => keys.has(key), context)
+}
+
+/** A primary that loses its latest writes has the overwritten values again, and no count shows that. @throws TribRefusal, ConnectFailure */
+export async function doubtFormerValues(context: OperationContext): Promise<void> {
+  const keys = context.verification?.isDisturbed === true ? await withFormerValues(() => true, context) : []
+  if (keys.length === 0) return
+  context.verification?.doubt(`A master was restarted or replaced, and ${counted(keys.length, 'key')} have the same value as before the import: ${namesOf(keys, keys.length)}. If the source had other values, the cluster has lost those.`)
+}
+
+async function withFormerValues(isWanted: (key: Bytes) => boolean, context: OperationContext): Promise<Bytes[]> {
   const folders = overwrittenByImport(context)?.folders ?? []
-  if (keys.size === 0 || folders.length === 0) return []
+  if (folders.length === 0) return []
   const found: Bytes[] = []
-  for await (const { unchanged } of compareWithSaved(folders, await KeyOwners.of(context), (key) => keys.has(key))) found.push(...unchanged)
+  for await (const { unchanged } of compareWithSaved(folders, await KeyOwners.of(context), isWanted)) found.push(...unchanged)
   return found
 }
 

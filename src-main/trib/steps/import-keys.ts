@@ -12,8 +12,9 @@ import { dropEqualCopies, levelEqualCopy } from '../import/equal-copies.ts'
 import { isBusy, sendFirstKey } from '../import/first-key.ts'
 import { connectSource } from '../import/import-source.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { namesOf } from '../import/live/live-words.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
-import { notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
+import { doubtFormerValues, notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
 import { scanKeys } from '../key-scan.ts'
@@ -139,6 +140,8 @@ class ImportRun {
     await this.doubtStaleSource()
     await this.context.verification?.watchServer(this.source)
     await this.context.verification?.checkArrivals()
+    await this.doubtAbsentKeys()
+    await doubtFormerValues(this.context)
   }
 
   /** A copy that is gone was deleted by a client, unless a node may have lost its data. */
@@ -152,6 +155,18 @@ class ImportRun {
   private async inCluster(keys: Iterable<Bytes>): Promise<Bytes[]> {
     const present = await Promise.all([...Map.groupBy(keys, (key) => this.owners.ownerOf(key))].map(async ([ownerId, own]) => whatIsThere(await this.context.nodes.get(ownerId), own)))
     return present.flat()
+  }
+
+  /** The cluster's own keys in the same slots hide a loss from the counts, so after a restart or a failover every key is looked for by name. */
+  private async doubtAbsentKeys(): Promise<void> {
+    const { step: { movedKeysPath }, context: { verification } } = this
+    if (verification?.isDisturbed !== true || movedKeysPath === undefined) return
+    const absent = new Set<Bytes>()
+    for await (const { keys, isSettled } of readMovedKeys(movedKeysPath)) {
+      const present = new Set(isSettled ? await this.inCluster(keys) : keys)
+      for (const key of keys) if (!present.has(key)) absent.add(key)
+    }
+    if (absent.size > 0) verification.doubt(`A master was restarted or replaced, and the cluster lacks ${counted(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`)
   }
 
   /** DBSIZE alone would also count keys that have expired. */
@@ -184,6 +199,7 @@ class ImportRun {
     if (this.step.movedKeysPath === undefined) return
     for await (const { keys, isSettled } of readMovedKeys(this.step.movedKeysPath)) for (const key of keys) this.recallKey(key, isSettled)
     for (const key of await notOverwritten(this.unsure, this.context)) this.unsure.delete(key)
+    if (this.context.verification?.isDisturbed === true) for (const key of await notOverwritten(this.copiedBefore, this.context)) this.copiedBefore.delete(key)
   }
 
   private recallKey(key: Bytes, isSettled: boolean): void {

@@ -5,6 +5,7 @@ import { KeyRestorer } from '../backup/key-restorer.ts'
 import { librariesToRestore } from '../backup/library-file.ts'
 import { OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
+import { ClusterSide } from '../import/live/cluster-side.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -23,8 +24,13 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replaces: () => step.replace, libraries })
     meter.expect(0, step.keyCount)
     const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, overwritten })
+    const cluster = await ClusterSide.of(context)
+    await cluster.hasChanged()
     await restorer.restoreFiles(step.folder, files)
-    onEvent({ kind: (await verification?.checkArrivals()) === true ? 'ok' : 'note', text: restorer.summary })
+    const isComplete = (await verification?.checkArrivals()) === true
+    // A primary that loses its latest writes may have overwritten values again, or other keys that hide the loss from the counts.
+    if (await cluster.hasChanged()) throw new TribRefusal('COMMAND_FAILED', ['[ERR] A master was restarted or replaced during the restore, so keys may be gone or have their former values again.', '      A resume writes all keys once more.'])
+    onEvent({ kind: isComplete ? 'ok' : 'note', text: restorer.summary })
   },
   async undo(_step, context) {
     const { asideFolder, onEvent } = context
