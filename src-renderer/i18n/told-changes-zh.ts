@@ -133,6 +133,7 @@ const WARNINGS: readonly Rule[] = [
   [/^A master was restarted or replaced, and (\d+) keys? have the same value as before the import: (.*)\. If the source.*$/s, (count, keys) => `有主节点被重启或取代，且有 ${count} 个键的值与导入前相同：${keys}。如果源服务器上的值不同，集群已丢失这些值。`],
   [/^A master was restarted or replaced during the restore.*$/, '恢复期间有主节点被重启或取代，因此一些键可能已丢失或又变回了原来的值。'],
   [/^A master was restarted or replaced, and the cluster lacks (\d+) keys? that had arrived: (.*)\. Unless.*$/s, (count, keys) => `有主节点被重启或取代，且集群缺少 ${count} 个已到达的键：${keys}。除非它们已过期或被删除，否则集群已丢失这些键。`],
+  [/^(\S+) took too long to take over slots (.+), and (\S+) accepted writes to them again\..*$/, (target, slots, source) => `${target} 接管槽 ${slots} 耗时过长，${source} 又重新接受了对这些槽的写入。这些写入可能已丢失。`],
   [/^A resume writes all keys once more\.$/, '继续操作会把所有键重新写入一遍。'],
   [/^(\S+) refuses CONFIG\. If it becomes the primary.*$/, (replica) => `${replica} 拒绝 CONFIG。如果它成为主节点，就会接受写入。`],
   [/^Operation (\S+) has brought keys since\..*$/, (operation) => `此后操作 ${operation} 写入了一些键。如果其中某个键的名称和值与本次导入的副本相同，现在只有源服务器上还有它。`],

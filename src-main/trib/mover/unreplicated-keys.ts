@@ -8,16 +8,18 @@ import { unlessGone } from '../verify/holders.ts'
 
 const BATCH = 500
 
+type Context = Pick<OperationContext, 'asideFolder' | 'onEvent' | 'settings'>
+
 /** Keys that have left their source, and that no replica of their target is known to have yet. A failover would lose them. */
 export class UnreplicatedKeys {
   private readonly target: TribNode
-  private readonly context: Pick<OperationContext, 'asideFolder' | 'onEvent'>
+  private readonly context: Context
   /** Most lists are never needed, so they are made on demand. */
   private readonly batches: (() => Iterable<Bytes>)[] = []
   private folder: string | undefined
   private savedBatchCount = 0
 
-  constructor(target: TribNode, context: Pick<OperationContext, 'asideFolder' | 'onEvent'>) {
+  constructor(target: TribNode, context: Context) {
     this.target = target
     this.context = context
   }
@@ -28,7 +30,7 @@ export class UnreplicatedKeys {
 
   /** For the last lines of a failure; none if nothing is saved. */
   get advice(): string[] {
-    return this.folder === undefined || !existsSync(this.folder) ? [] : [`      Its last keys are saved. Once the nodes agree again, and a resume has closed any open slots: ${shellLine(['restore', 'HOST:PORT', this.folder])}`]
+    return this.folder === undefined || !existsSync(this.folder) ? [] : [`      Its last keys are saved. Once the nodes agree again, and a resume has closed any open slots: ${this.restoreLine('HOST:PORT', this.folder)}`]
   }
 
   add(keys: () => Iterable<Bytes>): void {
@@ -47,7 +49,7 @@ export class UnreplicatedKeys {
     await unlessGone(async () => {
       for (let at = 0; at < keys.length; at += BATCH) savedCount += (await keepAside(this.target, keys.slice(at, at + BATCH), folder)).length
     })
-    const command = shellLine(['restore', this.target.name, folder])
+    const command = this.restoreLine(this.target.name, folder)
     if (existsSync(folder)) onEvent({ kind: 'warning', text: `No replica of ${this.target.name} has its last keys yet, so ${savedCount} of them are saved until one has. If a failover loses them: ${command}` })
   }
 
@@ -57,5 +59,10 @@ export class UnreplicatedKeys {
     if (this.folder !== undefined && isReplicated) rmSync(this.folder, { recursive: true, force: true })
     this.folder = undefined
     this.savedBatchCount = 0
+  }
+
+  /** Where keys were overwritten, the successor has their former values. */
+  private restoreLine(address: string, folder: string): string {
+    return shellLine(['restore', ...(this.context.settings.replace ? ['--replace'] : []), address, folder])
   }
 }

@@ -9,7 +9,8 @@ import { refuseWithoutDisk } from '../../preflight/takes-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { ReplicaWatch } from '../../replica-watch.ts'
 import { SAFE_RANGE_COUNT, serverFacts } from '../../server-facts.ts'
-import { reachable } from '../../verify/holders.ts'
+import { rangesText } from '../../transcript/lines.ts'
+import { reachable, unlessGone } from '../../verify/holders.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
@@ -117,6 +118,7 @@ export class AtomicMover {
       if ('refusal' in begun) return begun.refusal
       const report = await followMigration(this.server, this.ends, begun.name, this.context)
       const hasFailedOver = await this.followSource()
+      await this.refuseLostWrites(report)
       if (report.outcome === 'success') {
         await this.account(job)
         return undefined
@@ -127,6 +129,15 @@ export class AtomicMover {
       if (hasFailedOver || wasDisplaced(report)) continue
       return `${source.name} to ${target.name} ${report.outcome === 'failed' ? 'failed' : 'was cancelled'}${report.message === '' ? '' : `: ${report.message}`}`
     }
+  }
+
+  /** No count shows such a loss: the snapshot has neither the new keys nor any values. */
+  private async refuseLostWrites(report: MigrationReport): Promise<void> {
+    if ((await unlessGone(() => this.server.hasResumedWrites(this.ends, report))) !== true) return
+    const { source, target } = this.ends
+    const text = `${target.name} took too long to take over slots ${rangesText(report.ranges)}, and ${source.name} accepted writes to them again. Those writes may be lost.`
+    this.context.verification?.doubtForGood(text)
+    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${text}`])
   }
 
   /** Goes on with the replica that has taken the source's place, and waits for one if the source is lost. @returns false if none has */

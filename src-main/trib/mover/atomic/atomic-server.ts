@@ -41,6 +41,12 @@ export interface AtomicServer {
    */
   reports(ends: MigrationEnds): Promise<MigrationReport[]>
   /**
+   * Whether the source has given up waiting for the target at the hand-off, and took writes again. The target drops those when it takes the
+   * slots after all. Call it when the migration has ended.
+   * @throws ConnectFailure
+   */
+  hasResumedWrites(ends: MigrationEnds, report: MigrationReport): Promise<boolean>
+  /**
    * Asks the server to cancel a migration. A later report shows whether it did.
    * @returns false if this would also cancel migrations that are not ours
    */

@@ -31,6 +31,12 @@ export const redisMigration: AtomicServer = {
     return tasks
   },
 
+  /** Only the source's task tells. Its reason is replaced when the source hears of the new owner. */
+  async hasResumedWrites({ source }, { name, outcome }) {
+    const own = outcome === 'success' ? (await tasksIfTold(source, 'migrate')).find((task) => task.name === name) : undefined
+    return own !== undefined && own.outcome !== 'success' && /pause|\(state: failed/i.test(own.message)
+  },
+
   async cancel({ target }, name) {
     await cancelTask(target, name)
     return true

@@ -22,6 +22,8 @@ export const valkeyMigration: AtomicServer = {
 
   reports: (ends) => exportsOf(ends),
 
+  hasResumedWrites: async (_, { message }) => message.includes('lost writes'),
+
   /** CANCELSLOTMIGRATIONS cancels every migration away from the source, whatever its target. */
   async cancel({ source }, name) {
     const running = (await allExports({ source })).filter((report) => report.outcome === 'running')
