@@ -31,6 +31,8 @@ export interface OperationVerification extends MoveVerification {
   expectArrivals(expectation: Expectation): Promise<void>
   /** Call it when they have been sent. @returns false if they could not be fully verified @throws TribRefusal KEYS_MISSING */
   checkArrivals(): Promise<boolean>
+  /** For keys that had arrived, and are gone. Warns if they may have expired or been deleted. @throws TribRefusal KEYS_MISSING otherwise */
+  refuseAbsent(text: string): void
   /** Call it before and after work with a server outside the cluster. What that evicts meanwhile is reported. */
   watchServer(server: TribNode): Promise<void>
   /** @throws TribRefusal KEYS_MISSING if a node has evicted keys, and may not */

@@ -140,7 +140,7 @@ class ImportRun {
     await this.doubtStaleSource()
     await this.context.verification?.watchServer(this.source)
     await this.context.verification?.checkArrivals()
-    await this.doubtAbsentKeys()
+    await this.refuseAbsentKeys()
     await doubtFormerValues(this.context)
   }
 
@@ -158,7 +158,7 @@ class ImportRun {
   }
 
   /** The cluster's own keys in the same slots hide a loss from the counts, so after a restart or a failover every key is looked for by name. */
-  private async doubtAbsentKeys(): Promise<void> {
+  private async refuseAbsentKeys(): Promise<void> {
     const { step: { movedKeysPath }, context: { verification } } = this
     if (verification?.isDisturbed !== true || movedKeysPath === undefined) return
     const absent = new Set<Bytes>()
@@ -166,7 +166,7 @@ class ImportRun {
       const present = new Set(isSettled ? await this.inCluster(keys) : keys)
       for (const key of keys) if (!present.has(key)) absent.add(key)
     }
-    if (absent.size > 0) verification.doubt(`A master was restarted or replaced, and the cluster lacks ${counted(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`)
+    if (absent.size > 0) verification.refuseAbsent(`A master was restarted or replaced, and the cluster lacks ${counted(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`)
   }
 
   /** DBSIZE alone would also count keys that have expired. */

@@ -142,6 +142,12 @@ export function isDisturbed({ activity }: Pick<Evidence, 'activity'>): boolean {
   return activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
 }
 
+/** Whether clients or expiry can have removed any key at all, as far as the servers' counters tell. */
+export function mayHaveRemovedKeys(nodes: readonly NodeActivity[]): boolean {
+  const { deletes, removals, rareRemovals, expired, evicted } = totalActivity(nodes)
+  return nodes.length === 0 || deletes + removals + rareRemovals + expired + evicted > 0 || nodes.some(({ last }) => last.volatileKeys + last.volatileHashes > 0)
+}
+
 /** A planned restart hands a primary's slots to a replica first, and no plan flushes a node. */
 function isAsPlanned({ changesPrimaries, activity, before }: Evidence): boolean {
   const serving = new Set(before.nodes.filter(({ servesSlots }) => servesSlots).map(({ name }) => name))

@@ -21,7 +21,7 @@ import { openSlotWarnings } from './left-open.ts'
 import { receiverWarnings } from './receivers.ts'
 import { changeWarnings, disturbanceLines, failureLines, failureReport, verifiedOf } from './report.ts'
 import { scopeOf, type VerifiedScope } from './scope.ts'
-import { isDisturbed, newlyHiddenCount } from './verdict.ts'
+import { isDisturbed, mayHaveRemovedKeys, newlyHiddenCount } from './verdict.ts'
 
 export interface VerificationRequest {
   readonly plan: OperationPlan
@@ -145,6 +145,12 @@ class Verification implements OperationVerification {
     if (!this.request.acceptsMissingKeys) this.refuseLoss(compared)
     this.arrived = compared.arrived
     return compared.arrived.isComplete
+  }
+
+  refuseAbsent(text: string): void {
+    const { acceptsMissingKeys, operationId } = this.request
+    if (acceptsMissingKeys || mayHaveRemovedKeys(Object.values(this.comparison.activity))) return this.doubt(text)
+    throw new TribRefusal('KEYS_MISSING', [`[ERR] ${text}`, `      Bring them back first, or go on without them: slotscope trib resume ${operationId} --accept-missing-keys`])
   }
 
   watchServer(server: TribNode): Promise<void> {

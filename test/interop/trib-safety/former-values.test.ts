@@ -30,8 +30,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'overwritten values that come back'))
     await running.says('Migrating')
     await running.end('SIGINT')
     const owner = await restartFirst(cluster)
-    const { stdout, stderr } = await cluster.trib('resume', running.operation!, '--yes', '--throttle', '100000')
-    return { owner, output: stdout + stderr }
+    const resume = (...more: string[]) => cluster.trib('resume', running.operation!, '--yes', '--throttle', '100000', ...more)
+    const { code, stdout, stderr } = await resume()
+    return { owner, code, output: stdout + stderr, resume }
   }
 
   it('gets the keys of an import with --copy again', async () => {
@@ -43,7 +44,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'overwritten values that come back'))
   })
 
   it('does not hide the loss of imported keys behind its own in the same slot', async () => {
-    expect((await resumedImport(NAMES.map((name) => `${name}own`))).output).toMatch(/the cluster lacks \d+ keys that had arrived[^]*Not fully verified/)
+    const { code, output, resume } = await resumedImport(NAMES.map((name) => `${name}own`))
+    expect([code, output]).toEqual([1, expect.stringMatching(/the cluster lacks \d+ keys that had arrived/)])
+    expect(await resume('--accept-missing-keys')).toMatchObject({ code: 0, stdout: expect.stringContaining('Not fully verified') as string })
   })
 
   it('stops a restore, whose resume writes them again', async () => {
