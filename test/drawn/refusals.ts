@@ -3,13 +3,17 @@ import type { Draw } from './draw.ts'
 import { isUnsynced } from './drawn-hazards.ts'
 
 /** What trib is right to refuse for. */
-export const HAZARDS = ['stray keys', 'unfit replica', 'unloadable', 'no room', 'unsynced replica'] as const
+export const HAZARDS = ['stray keys', 'unfit replica', 'old replica', 'unloadable', 'no room', 'unsynced replica'] as const
 export type Hazard = (typeof HAZARDS)[number]
+
+/** No setting lifts these. */
+export const isLasting = (hazard: Hazard | undefined): hazard is 'unloadable' | 'old replica' => hazard === 'unloadable' || hazard === 'old replica'
 
 /** A refusal has to name its reason. */
 const NAMED_BY: Readonly<Record<Hazard, RegExp>> = {
   'stray keys': /trib fix/,
   'unfit replica': /cluster-allow-replica-migration/,
+  'old replica': /too old to sync[^]*choose another primary/,
   'unloadable': /older|cannot (read|load)|can't (read|load)|payload|Bad data|not (have|hold)|sync|link/i,
   'no room': /memory|OOM/,
   'unsynced replica': /sync|link|not (have|hold)/i,
@@ -21,6 +25,7 @@ export function explainingHazard(draw: Draw, subcommand: string, error: string, 
   const isDrawn: Readonly<Record<Hazard, boolean>> = {
     'stray keys': draw.strays !== undefined,
     'unfit replica': isRollback ? exitsAsReplica(draw.versions) : !isLoadable(reversed(draw.versions)),
+    'old replica': (subcommand === 'shrink' || subcommand === 'del-node') && !isLoadable(reversed(draw.versions)),
     'unloadable': !isLoadable(isRollback ? reversed(draw.versions) : draw.versions),
     'no room': draw.memoryLimit?.isTight === true,
     'unsynced replica': draw.operation.name === 'failover' && isUnsynced(draw.replicas),

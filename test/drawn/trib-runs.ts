@@ -6,7 +6,7 @@ import { listAllJournals } from '../../src-main/trib/api.ts'
 import { type Finished, slotscope } from '../support/program.ts'
 import type { Draw, Interruption } from './draw.ts'
 import type { DrawnCluster } from './drawn-cluster.ts'
-import { explainingHazard, type Hazard } from './refusals.ts'
+import { explainingHazard, isLasting, type Hazard } from './refusals.ts'
 import { says } from './verification-lines.ts'
 
 const PRELOAD = pathToFileURL(join(import.meta.dirname, 'interrupt-at.ts')).href
@@ -91,7 +91,7 @@ export class TribRuns {
       const run = await this.run(this.next(index >= rollbackFrom), interruption)
       if (run.finished.code === 0 && this.unfinished() === undefined) return this.quietly(false)
       const hazard = run.wasStruck ? undefined : await this.heedRefusal(run)
-      if (hazard === 'unloadable') return this.afterUnloadable(run)
+      if (isLasting(hazard)) return this.afterLasting(run, hazard)
     }
     return this.quietly(interruptions.length >= rollbackFrom)
   }
@@ -107,7 +107,7 @@ export class TribRuns {
       if (tries > 0) await new Promise((resolve) => setTimeout(resolve, BETWEEN_TRIES_MS))
       const run = await this.run(this.next(isRolledBack), undefined)
       const hazard = await this.heedRefusal(run)
-      if (hazard === 'unloadable') return this.afterUnloadable(run)
+      if (isLasting(hazard)) return this.afterLasting(run, hazard)
       if (hazard === undefined) tries++
     }
   }
@@ -121,8 +121,8 @@ export class TribRuns {
   }
 
   /** No operator can help that: what can't be taken back is finished, and what can't be finished is taken back. */
-  private afterUnloadable({ argv }: TribRun): Promise<string | undefined> {
-    this.lifted.add('unloadable')
+  private afterLasting({ argv }: TribRun, hazard: Hazard): Promise<string | undefined> {
+    this.lifted.add(hazard)
     return this.quietly(argv[0] !== 'rollback')
   }
 
@@ -137,7 +137,7 @@ export class TribRuns {
     }
     this.refusals.push(hazard)
     if (hasChanged === true && this.unfinished() === undefined) this.complaints.push(`trib ${argv[0]!} refused after a change, and left nothing to resume or roll back`)
-    if (hazard !== 'unloadable') await this.lift(hazard)
+    if (!isLasting(hazard)) await this.lift(hazard)
     if (hazard === 'unsynced replica') await this.cluster.untilSynced()
     return hazard
   }
