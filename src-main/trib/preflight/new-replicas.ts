@@ -4,6 +4,7 @@ import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
+import { serverFacts } from '../server-facts.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
@@ -11,7 +12,7 @@ import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 /**
  * Asks whether the nodes that get another primary can hold its data. A replica that lacks one of its databases shuts down during the sync.
  * One that is too old asks for a full sync again and again, stays empty, and may still be elected.
- * @returns warnings, for a repair
+ * @returns warnings
  * @throws TribRefusal, ConnectFailure
  */
 export async function preflightNewReplicas(plan: OperationPlan, view: ClusterView, access: TribAccess): Promise<string[]> {
@@ -28,7 +29,7 @@ export async function preflightNewReplicas(plan: OperationPlan, view: ClusterVie
       await refuseMissingDatabases(primary, replica)
       await refuseReplicaWithoutModules(replica, primary, 'choose another primary')
       if (await canFollow(replica, primary)) continue
-      if (kind !== 'fix') throw tooOld(replica, primary, 'choose another primary, or remove it')
+      if (kind !== 'fix' && !(await triesNewerVersions(replica))) throw tooOld(replica, primary, 'choose another primary, or remove it')
       warnings.push(`Replica ${replica.name} is older than ${primary.name}, and will not be able to sync with it until it is updated.`)
     }
     return warnings
@@ -46,10 +47,15 @@ async function refuseOldFollowers({ steps }: OperationPlan, { loaded }: ClusterV
     if (source === undefined || !slotsOf(source.myself.slotRanges).every((slot) => leaving.has(slot))) continue
     const receivers = loaded.filter(({ myself }) => moves.some(({ targetId }) => targetId === myself.nodeId))
     for (const { node, myself } of loaded) {
-      if (![myself.nodeId, myself.primaryId].includes(sourceId) || settledIds.has(myself.nodeId) || (await settingOf(node, 'cluster-allow-replica-migration')) === 'no') continue
+      if (![myself.nodeId, myself.primaryId].includes(sourceId) || settledIds.has(myself.nodeId) || (await settingOf(node, 'cluster-allow-replica-migration')) === 'no' || (await triesNewerVersions(node))) continue
       for (const receiver of receivers) if (!(await canFollow(node, receiver.node))) throw tooOld(node, receiver.node, 'remove its shard with trib shrink, or set cluster-allow-replica-migration to no in that shard')
     }
   }
+}
+
+/** Such a replica syncs as long as the data has no type that it lacks. */
+async function triesNewerVersions(replica: TribNode): Promise<boolean> {
+  return (await serverFacts(replica)).isOurs || (await settingOf(replica, 'rdb-version-check')) === 'relaxed'
 }
 
 async function canFollow(replica: TribNode, primary: TribNode): Promise<boolean> {
