@@ -66,8 +66,8 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     const all = [source, await startAgain(second, third.port), await startAgain(third, second.port)]
     for (const node of all) for (const { port } of all) await node.call('cluster', 'meet', '127.0.0.1', port)
     await until('all have found each other', async () => (await cluster.trib('check', cluster.address(0))).code === 0, 30_000)
-    const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--plan', plan, '--yes')
-    expect([code, stderr, await sizesOf(source)]).toEqual([1, expect.stringContaining('is no longer at'), [100]])
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--plan', plan, '--yes'))
+    expect(await sizesOf(...all)).toEqual([0, 100, 0])
   })
 
   it('stops a restart if it comes back without a user', async () => {

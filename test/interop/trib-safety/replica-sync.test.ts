@@ -73,11 +73,13 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isKindMissing('redis-7.2', W
     expect([code, await stateOf(primary)]).toEqual([1, ['master', KEY_COUNT]])
   })
 
-  it('is not added correctly if it cannot load what its primary sends, nor promoted by fix', async () => {
-    const { cluster, primary, spare, addReplica } = await withSpare(['valkey-9.0', 'valkey-9.0', 'valkey-9.0', 'redis-7.2'])
+  it('is not added if it cannot load what its primary sends, nor promoted by fix', async () => {
+    const { cluster, primary, spare, addReplica, replicateByHand } = await withSpare(['valkey-9.0', 'valkey-9.0', 'valkey-9.0', 'redis-7.2'])
     const added = await addReplica()
-    expect([added.code, added.stdout + added.stderr]).toEqual([1, expect.stringMatching(/never finishes|is down/)])
+    expect([added.code, added.stdout + added.stderr]).toEqual([1, expect.stringContaining('too old to sync')])
     await spare.call('config', 'set', 'cluster-replica-no-failover', 'yes')
+    await replicateByHand()
+    await until('all know of it', async () => (await Promise.all(cluster.nodes.map((node) => node.text('cluster', 'nodes')))).every((text) => text.includes('slave')), 30_000)
     await primary.crash()
     const fixed = await cluster.trib('fix', cluster.address(1), '--yes')
     expect([fixed.code, fixed.stdout + fixed.stderr]).toEqual([1, expect.stringContaining('has never synced')])
