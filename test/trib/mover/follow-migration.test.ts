@@ -26,6 +26,7 @@ function serverSaying(reports: readonly Said[], betweenMs = 0): TestServer {
     canCancel: true,
     asked: 0,
     command: 'CLUSTER MIGRATION IMPORT',
+    hasResumedWrites: async () => false,
     begin: async () => ({ name: 'm' }),
     reports: async () => {
       vi.advanceTimersByTime(server.asked === 0 ? 0 : betweenMs)
