@@ -9,7 +9,7 @@ const FRESH_MS = 10_000
 const watches = new WeakMap<TribNode, { readonly atMs: number; readonly watch: Promise<BigKeyWatch> }>()
 
 /**
- * A node works through all commands of one write before it answers anyone else, so many middling keys stop it as one big key does. This cuts
+ * A node works through all commands of one write before it answers anyone else, so many medium-sized keys stop it as one big key does. This cuts
  * a list into portions that are no larger than a big key, in order. A key that is larger comes alone.
  * @param slowness how many times as long as for a MIGRATE the node is busy with each
  * @throws ConnectFailure

@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import type { TribNode } from '../trib-node.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { sendToHolder } from './send-to-holder.ts'
 
 const BATCH = 500
 /** A key that seems no larger has too few elements for a server to have left any out. */
@@ -19,7 +19,7 @@ const STRING_OVERHEAD_BYTES = 48
  * @throws ConnectFailure
  */
 export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<number[]> {
-  const ask = (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> => askHolder(node, some.map(command))
+  const ask = (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> => sendToHolder(node, some.map(command))
   const sizes: number[] = []
   let isAllowed = true
   for (let at = 0; at < keys.length; at += BATCH) {
@@ -34,13 +34,6 @@ export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<
     for (const [i, at] of positions.entries()) sizes[at] = numberIn(measured[i]!) || sizes[at]!
   }
   return sizes
-}
-
-/** A node that is importing a slot shows its keys only after ASKING. */
-async function askHolder(node: TribNode, commands: readonly Bytes[][]): Promise<RespValue[]> {
-  const replies = await node.sendAll(commands, PATIENT_MS)
-  if (!replies.some((reply) => reply.type === 'error' && reply.message.startsWith('MOVED '))) return replies
-  return (await node.sendAll(commands.flatMap((command) => [['ASKING'], command]), PATIENT_MS)).filter((_, i) => i % 2 === 1)
 }
 
 /** @throws ConnectFailure */
