@@ -1,4 +1,6 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { CONFIRMED_MS } from '../../../src-main/trib/mover/failover-guard.ts'
 import { freePorts } from '../../support/free-ports.ts'
 import { type ServerKind, startNode, type TestNode, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
@@ -30,6 +32,8 @@ describe.each((['redis-7.4', 'valkey-8'] as ServerKind[]).filter((kind) => !isKi
     await source.call('ping')
     await target.crash()
     await stranger.call('config', 'set', 'port', target.port)
+    // For this long, trib relies on the target's last answer.
+    await delay(CONFIRMED_MS)
     move.child.kill('SIGCONT')
     const returned = await startAtNewPort(target)
     expect([(await move.ended).code, await sizesOf(stranger)]).toEqual([1, [0]])
