@@ -8,7 +8,7 @@ const BUSY = 'ERR another ASM task is already in progress'
 const ENDS = { source: { name: 'source' }, target: { name: 'target' }, sourceId: 'a', targetId: 'b' } as unknown as MigrationEnds
 const MINUTE_MS = 60_000
 
-type Said = Pick<MigrationReport, 'state' | 'outcome' | 'message' | 'retries'>
+type Said = Pick<MigrationReport, 'state' | 'outcome' | 'message' | 'retries' | 'pauseLeftMs'>
 
 interface TestServer extends AtomicServer {
   cancels: number
@@ -97,6 +97,11 @@ describe('a migration', () => {
     const server = serverSaying([running('a'), running('a'), { ...running('cancelled'), outcome: 'cancelled' }])
     expect((await run(server, AbortSignal.abort())).report.outcome).toBe('cancelled')
     expect([server.asked, server.cancels]).toEqual([3, 1])
+  })
+
+  it.each([[30, 0, true], [300, 0, undefined], [9000, MINUTE_MS, undefined]])('that ends with %i ms of the pause left at the last look, and %i ms to answer, is late: %s', async (pauseLeftMs, betweenMs, isLate) => {
+    const { report } = await run(serverSaying([{ ...running('failover-granted'), pauseLeftMs }, DONE], betweenMs))
+    expect([report.outcome, report.isLate]).toEqual(['success', isLate])
   })
 
   it('that the server does not know any more is an error', async () => {

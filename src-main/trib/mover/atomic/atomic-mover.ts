@@ -32,6 +32,8 @@ const TURN_MS = 600_000
 /** How long to wait until the source hears of the new owner over the cluster bus. */
 const GOSSIP_MS = 10_000
 const SAY_EVERY_MS = 3000
+/** A hand-off that was last seen with more of its pause left has ended in time, or long enough after that for the source to say so. */
+const PAUSE_ENDING_MS = 1000
 
 /** What became of a move: all slots moved, or the server refused the rest, in its own words. */
 export type AtomicOutcome = 'moved' | { readonly refusal: Bytes }
@@ -180,7 +182,9 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
   let isCancelling = false
   const turnEndsAt = saidAt + TURN_MS
   let excusedRetries = 0
+  let pauseEndsAt = Infinity
   for (;;) {
+    const askedAt = performance.now()
     const report = (await server.reports(ends)).find((one) => one.name === name)
     if (report === undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] The migration ${name} from ${source.name} to ${target.name} is no longer known to the server. Was it restarted?`])
     if (report.state !== said?.state || report.retries !== said.retries) {
@@ -188,7 +192,8 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
       saidAt = performance.now()
       context.onEvent({ kind: 'migration', source: source.name, target: target.name, ranges: report.ranges, state: report.state, message: report.message })
     }
-    if (report.outcome !== 'running') return report
+    if (report.outcome !== 'running') return performance.now() < pauseEndsAt ? report : { ...report, isLate: true }
+    if (report.pauseLeftMs !== undefined && report.pauseLeftMs < PAUSE_ENDING_MS) pauseEndsAt = askedAt + report.pauseLeftMs
     // The source may not have noticed yet that the previous migration was cancelled.
     if (isBusy(report.message) && performance.now() < turnEndsAt) excusedRetries = report.retries
     const isInVain = report.retries - excusedRetries >= MOST_RETRIES || performance.now() - saidAt > STALLED_MS

@@ -24,6 +24,10 @@ export interface MigrationReport {
   readonly message: Bytes
   /** How many times the server has retried on its own. */
   readonly retries: number
+  /** While the source waits for the target to take over: how much longer it holds writes, if it tells. */
+  readonly pauseLeftMs?: number | undefined
+  /** It ended only after that pause. */
+  readonly isLate?: boolean
 }
 
 /** The commands of one dialect. */

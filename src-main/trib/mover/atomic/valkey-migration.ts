@@ -1,4 +1,7 @@
 import type { Bytes } from '../../../engine/bytes.ts'
+import { replyBytes } from '../../../engine/resp/reply-value.ts'
+import { parseInfoFields } from '../../../explorer/cluster-nodes-text.ts'
+import type { TribNode } from '../../trib-node.ts'
 import { commandFailed, PATIENT_MS } from '../slot-commands.ts'
 import type { AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
 import { migrationFields, rangeArguments, readRanges } from './migration-fields.ts'
@@ -20,9 +23,14 @@ export const valkeyMigration: AtomicServer = {
     return mine === undefined ? { refusal: 'ERR CLUSTER GETSLOTMIGRATIONS does not list the migration' } : { name: mine.name }
   },
 
-  reports: (ends) => exportsOf(ends),
+  async reports(ends) {
+    const reports = await exportsOf(ends)
+    const pauseLeftMs = reports.some(isGranted) ? await pauseLeftMsOf(ends.source) : undefined
+    return reports.map((report) => (isGranted(report) ? { ...report, pauseLeftMs } : report))
+  },
 
-  hasResumedWrites: async (_, { message }) => message.includes('lost writes'),
+  /** The source takes writes as soon as its pause is over, and notices that only in its next cron cycle. Until then it may still report success. */
+  hasResumedWrites: async (_, { message, isLate = false }) => isLate || message.includes('lost writes'),
 
   /** CANCELSLOTMIGRATIONS cancels every migration away from the source, whatever its target. */
   async cancel({ source }, name) {
@@ -31,6 +39,17 @@ export const valkeyMigration: AtomicServer = {
     await source.send(['CLUSTER', 'CANCELSLOTMIGRATIONS'], PATIENT_MS)
     return true
   },
+}
+
+function isGranted({ state }: MigrationReport): boolean {
+  return state === 'failover-granted'
+}
+
+/** Undefined if this user may not ask, or the pause has ended. */
+async function pauseLeftMsOf(source: TribNode): Promise<number | undefined> {
+  const info = parseInfoFields(replyBytes(await source.send(['INFO', 'clients'], PATIENT_MS)) ?? '')
+  const leftMs = Number(info.get('paused_timeout_milliseconds') ?? 0)
+  return leftMs > 0 ? leftMs : undefined
 }
 
 async function exportsOf(ends: MigrationEnds): Promise<MigrationReport[]> {
