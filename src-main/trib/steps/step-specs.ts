@@ -1,5 +1,6 @@
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { Step, StepKind, StepOf } from '../plan/step.ts'
+import { afterLoading } from './after-loading.ts'
 import { copyFunctions } from './copy-functions.ts'
 import { failover } from './failover.ts'
 import { importKeys } from './import-keys.ts'
@@ -26,10 +27,10 @@ const SPECS: { readonly [K in StepKind]: StepSpec<StepOf<K>> } = {
   meet,
   joined,
   agreed,
-  replicate,
-  forget,
-  reset,
-  shutdown,
+  replicate: afterLoading(replicate),
+  forget: afterLoading(forget),
+  reset: afterLoading(reset),
+  shutdown: afterLoading(shutdown),
   'copy-functions': copyFunctions,
   'node-timeout': nodeTimeout,
   'import-keys': importKeys,

@@ -95,3 +95,14 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT))('the rollback of a shrink that
     expect([await sizesOf(primary), ((await replica.call('role')) as unknown[])[2]]).toEqual([[300], primary.port])
   })
 })
+
+describe.skipIf(isKindMissing('redis-7.4', WHAT))('a drained node', () => {
+  it('is removed although its replica is loading the data of its new primary', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 1, ['--repl-diskless-sync-delay', '0', '--key-load-delay', '5000', '--loading-process-events-interval-bytes', '1024', '--rdbcompression', 'no'])
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+    await writeMixed(source, namesIn(5000, 2000), 'x'.repeat(1000))
+    expectSuccess(await cluster.trib('del-node', cluster.address(1), cluster.ids[0]!, '--drain', '--yes'))
+    const [left, ...kept] = await sizesOf(...cluster.nodes.slice(0, 3))
+    expect([left, kept[0]! + kept[1]!]).toEqual([0, 2000])
+  })
+})
