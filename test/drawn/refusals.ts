@@ -13,7 +13,7 @@ export const isLasting = (hazard: Hazard | undefined): hazard is 'unloadable' | 
 const NAMED_BY: Readonly<Record<Hazard, RegExp>> = {
   'stray keys': /trib fix/,
   'unfit replica': /cluster-allow-replica-migration/,
-  'old replica': /too old to sync[^]*choose another primary/,
+  'old replica': /(too old to sync|lacks modules)[^]*choose another primary/,
   'unloadable': /older|cannot (read|load)|can't (read|load)|payload|Bad data|not (have|hold)|sync|link/i,
   'no room': /memory|OOM/,
   'unsynced replica': /sync|link|not (have|hold)/i,
@@ -30,5 +30,8 @@ export function explainingHazard(draw: Draw, subcommand: string, error: string, 
     'no room': draw.memoryLimit?.isTight === true,
     'unsynced replica': draw.operation.name === 'failover' && isUnsynced(draw.replicas),
   }
+  // At its start, Redis opens the slots of its stray keys.
+  const hasOpenedStrays = draw.interruptions.some(({ kind, node }) => kind === 'restart' && node === draw.strays?.holder)
+  if (hasOpenedStrays && !lifted.has('stray keys') && error.includes('Please fix your cluster problems')) return 'stray keys'
   return HAZARDS.find((hazard) => isDrawn[hazard] && !lifted.has(hazard) && NAMED_BY[hazard].test(error))
 }
