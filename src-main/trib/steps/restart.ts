@@ -8,6 +8,7 @@ import type { RestartStep } from '../plan/step.ts'
 import { changedUsers, loginOf, usersOf, type Users } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
+import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
 
@@ -22,10 +23,11 @@ export const restart: StepSpec<RestartStep> = {
     const node = await context.nodes.get(nodeId).catch(unreachable)
     const isDue = node !== undefined && (await runIdOf(node)) === step.runId
     const users = isDue ? await usersOf(node) : undefined
+    const release = isDue ? (await serverFacts(node)).release : undefined
     if (isDue) await askForRestart(step, node, context)
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
     await context.verification?.refuseMissingKeys()
-    if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, context)
+    if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, release, context)
     else if (step.userNames !== undefined) await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
   },
   undo: async () => undefined,
@@ -69,13 +71,14 @@ async function refuseDroppingStrays(node: TribNode, context: StepContext): Promi
 }
 
 /** Users that were set at run time and never saved end with their process. The other nodes still have them. */
-async function refuseLostUsers(node: TribNode, before: Users, { verification }: StepContext): Promise<void> {
+async function refuseLostUsers(node: TribNode, before: Users, formerRelease: string | undefined, { verification }: StepContext): Promise<void> {
   const after = (await usersOf(node)) ?? before
   const names = changedUsers(before, after)
   if (names.length === 0) return
   const text = changedUsersText(node, names)
   // An upgrade may list the same rights in other words, but not the same login.
-  if (names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubtForGood(text)
+  const isUpgraded = (await serverFacts(node)).release !== formerRelease
+  if (isUpgraded && names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubtForGood(text)
   throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
 }
 

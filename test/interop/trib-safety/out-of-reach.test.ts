@@ -70,16 +70,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     expect(await sizesOf(...all)).toEqual([0, 100, 0])
   })
 
-  it('stops a restart if it comes back without a user', async () => {
+  it.each([['without a user', 'app', 'on >secret'], ['with more rights', 'default', '-flushall']])('stops a restart if it comes back %s', async (_, user, rules) => {
     const { cluster } = await threePrimaries('redis-7.4', 3)
     for (const i of [0, 1, 2]) expectSuccess(await cluster.trib('add-node', cluster.address(i + 3), cluster.address(0), '--replica', '--master-id', cluster.ids[i]!, '--yes'))
-    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'app', 'on', '>secret')
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', user, ...rules.split(' '))
     const restarting = new ImportProcess(['restart', cluster.address(0), '--yes'], cluster.journalFolder)
     await restarting.says(' now. The next step')
     const first = cluster.nodes.find(({ port }) => restarting.output.includes(`Restart 127.0.0.1:${port} now`))!
     await first.crash()
     await startAgain(first, first.port)
-    expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining('not as they were before its restart: app')])
+    expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining(`not as they were before its restart: ${user}`)])
   })
 
   it('keeps its half of a slot, although it serves none yet', async () => {
