@@ -6,6 +6,7 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { AtomicMover } from './atomic/atomic-mover.ts'
 import { chooseWay } from './move-way.ts'
+import { MsetexCalls } from './msetex-calls.ts'
 import { SlotMover } from './slot-mover.ts'
 import { waitUntilReady } from './wait-until-ready.ts'
 
@@ -26,7 +27,8 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
     if (context.settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${outcome.refusal}`])
     context.onEvent({ kind: 'warning', text: `Moving slots from ${source.name} to ${target.name} key by key, because they cannot be moved as a whole: ${outcome.refusal}` })
   } else if (context.settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
-  await (await SlotMover.prepare(move, context)).run()
+  const msetex = await MsetexCalls.at(source)
+  await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))
 }
 
 /**

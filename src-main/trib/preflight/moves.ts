@@ -6,6 +6,7 @@ import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
+import { MsetexCalls } from '../mover/msetex-calls.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { readNodeKeys } from '../node-keys.ts'
 import { settingOf } from '../node-settings.ts'
@@ -55,7 +56,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
@@ -85,6 +86,16 @@ async function checkWrites({ source, target }: ComingMove): Promise<Finding> {
   await refuseWithoutDisk(target)
   if ((await commonDialect(source, target)) === undefined || (await replicasToWrite(target)) === undefined) return {}
   return { obstacle: `${target.name} may refuse writes while too few replicas follow it (min-replicas-to-write).` }
+}
+
+async function checkMsetex({ source, target }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+  const calls = await MsetexCalls.at(source)
+  if (calls.count === 0) return {}
+  if (calls.count === undefined) return migration === 'atomic' || (await commonDialect(source, target)) === undefined ? {} : { obstacle: `This user may not ask ${source.name} whether clients send MSETEX, which an atomic migration drops.` }
+  const obstacle = `Clients have sent MSETEX to ${source.name}, which an atomic migration drops.`
+  if (await calls.areRouted()) return { obstacle }
+  await calls.refuseRunning()
+  return { obstacle, warning: `${source.name} does not redirect MSETEX, which clients have sent. What they write with it to a moving slot may be lost.` }
 }
 
 /** Valkey leaves slots that it is importing out of an AOF without an RDB preamble, if that is rewritten meanwhile. */

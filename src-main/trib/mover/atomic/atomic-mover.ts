@@ -11,6 +11,7 @@ import { ReplicaWatch } from '../../replica-watch.ts'
 import { SAFE_RANGE_COUNT, serverFacts } from '../../server-facts.ts'
 import { rangesText } from '../../transcript/lines.ts'
 import { reachable, unlessGone } from '../../verify/holders.ts'
+import { MsetexCalls } from '../msetex-calls.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
@@ -116,12 +117,14 @@ export class AtomicMover {
    */
   private async migrate(job: Job): Promise<Bytes | undefined> {
     for (;;) {
+      const msetex = await MsetexCalls.at(this.ends.source)
       const begun = await this.begin(job)
       if ('refusal' in begun) return begun.refusal
       const report = await followMigration(this.server, this.ends, begun.name, this.context)
       const hasFailedOver = await this.followSource()
       await this.refuseLostWrites(report)
       if (report.outcome === 'success') {
+        await msetex.refuseLost(this.context)
         await this.account(job)
         return undefined
       }

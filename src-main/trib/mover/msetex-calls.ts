@@ -1,0 +1,75 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { TribRefusal } from '../refusal.ts'
+import type { TribNode } from '../trib-node.ts'
+import { unlessGone } from '../verify/holders.ts'
+
+/** Its keys are of two slots, and its options contradict each other, so no server stores anything. */
+const PROBE = ['MSETEX', '2', '{a}slotscope-probe', '', '{b}slotscope-probe', '', 'NX', 'XX']
+const QUIET_MS = 1000
+
+/**
+ * An atomic migration does not pass MSETEX on, so what it writes is deleted with the source's other keys, and no count shows that. Valkey 9.1
+ * does not even redirect it, which puts such writes at risk in any move.
+ */
+export class MsetexCalls {
+  /** Since the server's start. Undefined if this user may not ask. */
+  readonly count: number | undefined
+  private readonly source: TribNode
+
+  private constructor(source: TribNode, count: number | undefined) {
+    this.source = source
+    this.count = count
+  }
+
+  /** @throws ConnectFailure */
+  static async at(source: TribNode): Promise<MsetexCalls> {
+    return new MsetexCalls(source, await countAt(source))
+  }
+
+  /** Whether the server looks at the slots of this command. @throws ConnectFailure */
+  async areRouted(): Promise<boolean> {
+    const reply = await this.source.send(PROBE)
+    return reply.type === 'error' && reply.message.startsWith('CROSSSLOT')
+  }
+
+  /** @throws TribRefusal while clients keep sending them */
+  async refuseRunning(): Promise<void> {
+    await delay(QUIET_MS)
+    if (!(await this.haveGrown())) return
+    throw new TribRefusal('TARGET_REFUSES', [
+      `[ERR] Clients send MSETEX to ${this.source.name}, which does not redirect it. What they write to a moving slot would be lost.`,
+      '      Stop these clients, or let them use SET.',
+    ])
+  }
+
+  /** Call it after an atomic migration. @throws TribRefusal if any came since `at` */
+  async refuseLost({ verification }: Pick<OperationContext, 'verification'>): Promise<void> {
+    if (!(await this.haveGrown())) return
+    verification?.doubtForGood(this.lossText)
+    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${this.lossText}`])
+  }
+
+  /** Call it after keys have moved one by one. */
+  async doubtUnrouted({ verification }: Pick<OperationContext, 'verification'>): Promise<void> {
+    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true) verification?.doubtForGood(this.lossText)
+  }
+
+  private get lossText(): string {
+    return `Clients sent MSETEX to ${this.source.name} while its slots moved, and it does not pass that command on. Those writes may be lost.`
+  }
+
+  private async haveGrown(): Promise<boolean> {
+    const count = await unlessGone(() => countAt(this.source))
+    // CONFIG RESETSTAT may have lowered it.
+    return count !== undefined && count > 0 && count !== this.count
+  }
+}
+
+async function countAt(node: TribNode): Promise<number | undefined> {
+  const reply = await node.send(['INFO', 'commandstats'])
+  if (reply.type === 'error') return undefined
+  const [, calls = 0, failedCalls = 0] = /^cmdstat_msetex:calls=(\d+).*failed_calls=(\d+)/m.exec(replyBytes(reply) ?? '') ?? []
+  return Number(calls) - Number(failedCalls)
+}
