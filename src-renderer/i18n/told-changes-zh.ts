@@ -139,6 +139,8 @@ const WARNINGS: readonly Rule[] = [
   [/^This user may not ask (\S+) whether clients send MSETEX.*$/, (node) => `此用户无权查询是否有客户端向 ${node} 发送 MSETEX，而原子迁移会丢弃该命令。`],
   [/^(\S+) does not redirect MSETEX, which clients have sent\..*$/, (node) => `客户端曾向 ${node} 发送 MSETEX，而它不会重定向该命令。用它写入迁移中的槽的数据可能会丢失。`],
   [/^Clients sent MSETEX to (\S+) while its slots moved.*$/, (node) => `槽迁移期间客户端向 ${node} 发送了 MSETEX，而它不会转发该命令。这些写入可能已丢失。`],
+  [/^Clients have sent VADD to (\S+)\. With CAS.*$/, (node) => `客户端曾向 ${node} 发送 VADD。若带有 CAS，它可能在原子迁移期间崩溃。`],
+  [/^Clients send VADD to (\S+)\. With CAS.*$/s, (node) => `客户端正在向 ${node} 发送 VADD。若带有 CAS，迁移中的键会丢失元素，服务器也会在暂停写入时崩溃。请先停止这些客户端，或让它们去掉 CAS。`],
   [/^A resume writes all keys once more\.$/, '继续操作会把所有键重新写入一遍。'],
   [/^(\S+) refuses CONFIG\. If it becomes the primary.*$/, (replica) => `${replica} 拒绝 CONFIG。如果它成为主节点，就会接受写入。`],
   [/^Operation (\S+) has brought keys since\..*$/, (operation) => `此后操作 ${operation} 写入了一些键。如果其中某个键的名称和值与本次导入的副本相同，现在只有源服务器上还有它。`],

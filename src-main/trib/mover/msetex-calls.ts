@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { countCalls } from '../command-calls.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -25,7 +25,7 @@ export class MsetexCalls {
 
   /** @throws ConnectFailure */
   static async at(source: TribNode): Promise<MsetexCalls> {
-    return new MsetexCalls(source, await countAt(source))
+    return new MsetexCalls(source, await countCalls(source, 'msetex'))
   }
 
   /** Whether the server looks at the slots of this command. @throws ConnectFailure */
@@ -61,15 +61,8 @@ export class MsetexCalls {
   }
 
   private async haveGrown(): Promise<boolean> {
-    const count = await unlessGone(() => countAt(this.source))
+    const count = await unlessGone(() => countCalls(this.source, 'msetex'))
     // CONFIG RESETSTAT may have lowered it.
     return count !== undefined && count > 0 && count !== this.count
   }
-}
-
-async function countAt(node: TribNode): Promise<number | undefined> {
-  const reply = await node.send(['INFO', 'commandstats'])
-  if (reply.type === 'error') return undefined
-  const [, calls = 0, failedCalls = 0] = /^cmdstat_msetex:calls=(\d+).*failed_calls=(\d+)/m.exec(replyBytes(reply) ?? '') ?? []
-  return Number(calls) - Number(failedCalls)
 }

@@ -14,13 +14,16 @@ import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseEarlyFieldExpiry, refuseEarlyRestoredFields } from './clocks.ts'
 import { isLikeItsPrimary, mostPayloadBytes, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
-import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
+import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
 
 /** What one primary would be sent. */
 interface Share {
   /** One of each format. */
   readonly payloads: Map<string, Payload>
+  /** Its own, or that of a replica which has less. */
   readonly room: Room | undefined
+  /** Whose room that is. */
+  readonly name: string
   /** What it needs beyond what it has. Only measured if it has a limit. */
   sizeBytes: number
 }
@@ -49,7 +52,11 @@ export class IncomingKeys {
 
   /** @throws ConnectFailure */
   static async for(owners: KeyOwners): Promise<IncomingKeys> {
-    const shares = await Promise.all(owners.nodes.map(async (node): Promise<[TribNode, Share]> => [node, { payloads: new Map(), room: await roomAt(node), sizeBytes: 0 }]))
+    const shares = await Promise.all(owners.nodes.map(async (node): Promise<[TribNode, Share]> => {
+      const [room, small] = [await roomAt(node), await smallestReplica(node, owners.replicasOf(node))]
+      const tightest = small !== undefined && small.room.freeBytes < (room?.freeBytes ?? Infinity) ? small : { name: node.name, room }
+      return [node, { payloads: new Map(), ...tightest, sizeBytes: 0 }]
+    }))
     return new IncomingKeys(owners, new Map(shares))
   }
 
@@ -111,11 +118,11 @@ export class IncomingKeys {
 
   /** @throws TribRefusal TARGET_REFUSES if a primary cannot load its keys, or has no room for them; ConnectFailure */
   async refuseUnfit(sourceName: string, { settings, onEvent }: { readonly settings?: MoveSettings | undefined; readonly onEvent: TribListener }): Promise<void> {
-    for (const [owner, { payloads, room, sizeBytes }] of this.shares) {
+    for (const [owner, { payloads, name, room, sizeBytes }] of this.shares) {
       await refuseUnreadable(owner, [...payloads.values()], sourceName)
       for (const replica of this.owners.replicasOf(owner)) if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)
-      const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(owner.name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
-      const unmeasured = this.server && room && (await unmeasuredWarning(this.server, owner.name, room))
+      const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
+      const unmeasured = this.server && room && (await unmeasuredWarning(this.server, name, room))
       for (const text of [warning ?? unmeasured, await this.refuseEarlyExpiry(owner, [...payloads.values()])]) if (text !== undefined) onEvent({ kind: 'warning', text })
     }
   }

@@ -20,8 +20,9 @@ import { refuseEarlyFieldExpiry } from './clocks.ts'
 import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
-import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, unknownRoom, unmeasuredWarning } from './room.ts'
+import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
 import { refuseWithoutDisk, replicasToWrite } from './takes-writes.ts'
+import { refuseThreadedWrites, threadedWritesObstacle } from './threaded-writes.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
 export interface ComingMove {
@@ -56,9 +57,10 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkThreads, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
+    take(own, await checkReplicaRoom(target, own, settings, signal))
     take(own, await checkTotal(target, own))
   }
   for (const [source, own] of Map.groupBy(moves, (move) => move.source)) take(own, await checkLastSlot(source, own))
@@ -96,6 +98,12 @@ async function checkMsetex({ source, target }: ComingMove, { migration }: MoveSe
   if (await calls.areRouted()) return { obstacle }
   await calls.refuseRunning()
   return { obstacle, warning: `${source.name} does not redirect MSETEX, which clients have sent. What they write with it to a moving slot may be lost.` }
+}
+
+async function checkThreads({ source }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+  const obstacle = await threadedWritesObstacle(source)
+  if (obstacle !== undefined) await refuseThreadedWrites(source)
+  return migration === 'atomic' ? {} : { obstacle }
 }
 
 /** Valkey leaves slots that it is importing out of an AOF without an RDB preamble, if that is rewritten meanwhile. */
@@ -199,14 +207,24 @@ async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allow
   if (room === undefined) return unknownRoom(target).then((warning) => ({ warning, obstacle: warning }))
   // A source that has given away its last slot is a replica now. In a rollback it drops what it holds before it gets its keys back.
   if ((await target.view()).myself.role === 'replica') return { obstacle: `${target.name} has little room left under maxmemory.` }
-  let sizeBytes = 0
-  for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)), await keysToMeasure(source, room.freeBytes / moves.length), signal)
+  const sizeBytes = await sizeOfMoves(moves, room, signal)
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
   if (room.evicts && allowsEviction !== true) {
     const warnings = await Promise.all(moves.map(({ source }) => unmeasuredWarning(source, target.name, room)))
     return { warning: warnings.find((text) => text !== undefined), obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }
   }
   return { warning, obstacle: sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM ? `${target.name} has little room left under maxmemory.` : undefined }
+}
+
+async function checkReplicaRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings, signal: AbortSignal | undefined): Promise<Finding> {
+  const small = await smallestReplica(target, moves[0]!.targetReplicas)
+  return { warning: small && refuseWithoutRoom(small.name, small.room, await sizeOfMoves(moves, small.room, signal), allowsEviction === true) }
+}
+
+async function sizeOfMoves(moves: readonly ComingMove[], room: Room, signal: AbortSignal | undefined): Promise<number> {
+  let sizeBytes = 0
+  for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)), await keysToMeasure(source, room.freeBytes / moves.length), signal)
+  return sizeBytes
 }
 
 /** An atomic import deletes what the target has of its slots, and a node that hides keys doesn't say which slots they belong to. */

@@ -11,6 +11,7 @@ import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../
 import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
+import { refuseThreadedWrites } from './threaded-writes.ts'
 
 const POLL_MS = 100
 /** For a full sync that is under way. */
@@ -58,6 +59,7 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
+  if (mode === 'plain' && primary !== undefined) await refuseThreadedWrites(primary)
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue

@@ -33,6 +33,17 @@ export async function roomAt(node: TribNode): Promise<Room | undefined> {
   return limitBytes === 0 ? undefined : { limitBytes, freeBytes: Math.max(0, limitBytes - used + exempt), excessBytes: Math.max(0, used - exempt - limitBytes), policy, evicts: policy !== 'noeviction' }
 }
 
+/**
+ * The replica with the least room, of those with a lower limit than their primary's. It takes all keys for now, and evicts when it takes over.
+ * @throws ConnectFailure
+ */
+export async function smallestReplica(primary: TribNode, replicas: readonly TribNode[]): Promise<{ readonly name: string; readonly room: Room } | undefined> {
+  if (replicas.length === 0) return undefined
+  const [own, ...rooms] = await Promise.all([primary, ...replicas].map(roomAt))
+  const smaller = rooms.flatMap((room, i) => (room !== undefined && room.limitBytes < (own?.limitBytes ?? Infinity) ? [{ name: replicas[i]!.name, room }] : []))
+  return smaller.sort((a, b) => a.room.freeBytes - b.room.freeBytes)[0]
+}
+
 /** A warning if this user may not ask a node how much room it has. @throws ConnectFailure */
 export async function unknownRoom(node: TribNode): Promise<string | undefined> {
   return (await memoryFacts(node)) === undefined ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.` : undefined

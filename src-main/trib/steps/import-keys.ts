@@ -25,6 +25,7 @@ import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { isLoginRefused, migrateCommand } from '../mover/migrate-command.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
+import { refuseThreadedWrites } from '../preflight/threaded-writes.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { serverWords } from '../server-words.ts'
@@ -42,6 +43,7 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     const source = await connectSource(step, context.sourceAccess)
     let moved: MovedKeys | undefined
     try {
+      if (!step.copy) await refuseThreadedWrites(source)
       const owners = await SlotOwners.of(context)
       if (context.touched.length === 0) {
         if (step.movedKeysPath !== undefined) MovedKeys.refuseBegun(step.movedKeysPath)

@@ -1,3 +1,4 @@
+import { asciiLower } from '../../engine/ascii.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -61,7 +62,8 @@ export async function readActivity(node: TribNode): Promise<Reading | undefined>
 }
 
 export function readingOf(infoText: string, atMs: number): Reading {
-  const info = parseInfoFields(infoText)
+  // Modules may name their commands in upper case.
+  const info = parseInfoFields(asciiLower(infoText))
   const sum = (fields: readonly string[], pattern: RegExp): number => fields.reduce((total, field) => total + Number(pattern.exec(info.get(field) ?? '')?.[1] ?? 0), 0)
   const numbers = (...fields: string[]): number => sum(fields, /^(\d+)/)
   const calls = (commands: readonly string[]): number => sum(commands.map((command) => `cmdstat_${command}`), /^calls=(\d+)/)

@@ -4,6 +4,7 @@ import { ConnectFailure } from '../../../explorer/connect-failure.ts'
 import { scanKeys } from '../../key-scan.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
+import { refuseThreadedWrites } from '../../preflight/threaded-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { counted } from '../../transcript/counted.ts'
 import { keysOfServer } from '../../verify/coming-keys.ts'
@@ -280,6 +281,7 @@ export class LiveImport {
     const { source, cluster, record, copier, libraries, context, silentCalls, hasLookedAgain, step } = this
     await context.verification?.refuseEvictions()
     await refuseRunningScripts(source.node)
+    await refuseThreadedWrites(source.node)
     const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, hasLookedAgain, db: step.source.db }, limitMs)
     if (end.kind === 'look-again') {
       this.needsLook = true
