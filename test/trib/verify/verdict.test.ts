@@ -30,6 +30,7 @@ describe('slots that have shrunk by three keys each', () => {
   it.each([
     ['nothing was counted, whatever other slots have gained', counted(''), 'failed'],
     ['six keys expired', counted('expired_keys:6'), 'verified'],
+    ['a module removed six elements', counted('cmdstat_VREM:calls=6'), 'verified'],
     ['five keys expired', counted('expired_keys:5'), 'failed'],
     ['six keys had expired before', counted('expired_keys:6', { earlier: 'expired_keys:6' }), 'failed'],
     ['clients popped four times and deleted twice', counted('cmdstat_lpop:calls=4 cmdstat_unlink:calls=2'), 'verified'],
