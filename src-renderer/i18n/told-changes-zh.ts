@@ -70,6 +70,8 @@ const WAYS: readonly Rule[] = [
 const WARNINGS: readonly Rule[] = [
   [/^(\S+) has other code for function library (.+) than (\S+) gets\.$/, (node, name, target) => `${node} 上函数库 ${name} 的代码与 ${target} 将得到的不同。`],
   [/^These ACL users of (\S+) are not as they were before its restart: (.+)\.$/, (node, names) => `${node} 上的这些 ACL 用户与重启前不同：${names}。`],
+  [/^This user may no longer list the ACL users of (\S+), .*$/s, (node) => `此用户已无权列出 ${node} 的 ACL 用户，因此它们与重启前不同。`],
+  [/^This user may list the ACL users of only one of (\S+) and (\S+), .*$/, (node, other) => `此用户只能列出 ${node} 和 ${other} 其中之一的 ACL 用户，因此两者的用户并不相同。`],
   [/^These ACL users differ between (\S+) and (\S+): (.+)\. Nodes don't share users.*$/, (node, other, names) => `${node} 与 ${other} 上的这些 ACL 用户不同：${names}。节点之间不共享用户，客户端在该节点上可能被拒绝，也可能获得更多权限。`],
   [/^The cluster has other values than (\S+) for (\d+) of its keys\..* To bring them back: (.+)$/, (source, count, command) => `集群中有 ${count} 个键的值与 ${source} 不同。这些值可能更新，因此已保存。恢复命令：${command}`],
   [/^This user may not run INFO at (\S+), so the import would not notice SWAPDB.*$/, (source) => `此用户无权在 ${source} 上执行 INFO，因此导入无法发现那里的 SWAPDB，可能会遗漏键。`],
@@ -141,6 +143,7 @@ const WARNINGS: readonly Rule[] = [
   [/^Clients sent MSETEX to (\S+) while its slots moved.*$/, (node) => `槽迁移期间客户端向 ${node} 发送了 MSETEX，而它不会转发该命令。这些写入可能已丢失。`],
   [/^Clients have sent VADD to (\S+)\. With CAS.*$/, (node) => `客户端曾向 ${node} 发送 VADD。若带有 CAS，它可能在原子迁移期间崩溃。`],
   [/^Clients send VADD to (\S+)\. With CAS.*$/s, (node) => `客户端正在向 ${node} 发送 VADD。若带有 CAS，迁移中的键会丢失元素，服务器也会在暂停写入时崩溃。请先停止这些客户端，或让它们去掉 CAS。`],
+  [/^(\S+) (was restarted|has lost keys) during this import\. It had (\d+) keys? at first, and (\d+) are.*$/, (node, what, first, known) => `${node} 在本次导入期间${what === 'was restarted' ? '被重启' : '丢失了键'}。它起初有 ${first} 个键，现在仍在或已迁移的有 ${known} 个。它丢失的数据不会被导入。`],
   [/^A resume writes all keys once more\.$/, '继续操作会把所有键重新写入一遍。'],
   [/^(\S+) refuses CONFIG\. If it becomes the primary.*$/, (replica) => `${replica} 拒绝 CONFIG。如果它成为主节点，就会接受写入。`],
   [/^Operation (\S+) has brought keys since\..*$/, (operation) => `此后操作 ${operation} 写入了一些键。如果其中某个键的名称和值与本次导入的副本相同，现在只有源服务器上还有它。`],

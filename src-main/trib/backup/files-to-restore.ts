@@ -4,11 +4,12 @@ import { greatest } from '../../engine/extremes.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
-import { notWhole, readKeyCounts } from './key-counts.ts'
+import { leftOutWords, notWhole, readKeyCounts } from './key-counts.ts'
 import { refuseNewerFiles } from './other-files.ts'
 import { primaryIdsIn, refuseMissingPrimaries, snapshotsIn } from './snapshot-backup.ts'
 
 const OF_A_NODE = /^keys-.*-([0-9a-f]{40})\.jsonl$/
+const OF_A_NODE_IN_ANY_DATABASE = /keys-.*-([0-9a-f]{40})\.jsonl$/
 
 interface RestoreChoices {
   readonly folder: string
@@ -30,7 +31,7 @@ export function filesToRestore({ folder, isPartial, replace }: RestoreChoices, o
   if (finished.length === 0 && unfinished.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`])
   if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`])
   if (unfinished.length > 0) onEvent({ kind: 'warning', text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.` })
-  return own.length > 0 ? wholeBackup(folder, finished) : finished
+  return own.length > 0 ? wholeBackup(folder, finished, onEvent) : finished
 }
 
 /** When the newest of the files was written, in Unix milliseconds. */
@@ -38,16 +39,22 @@ export function lastWrittenAtMs(folder: string, files: readonly KeyFile[]): numb
   return Math.floor(greatest(files.map(({ name }) => statSync(join(folder, name)).mtimeMs)))
 }
 
-/** Adds to each file how many keys it must have. @throws TribRefusal if one is missing */
-function wholeBackup(folder: string, files: readonly KeyFile[]): KeyFile[] {
+/**
+ * The files of the last backup, each with how many keys it must have. A copy of its folder may still have those of earlier primaries.
+ * @throws TribRefusal if one is missing
+ */
+function wholeBackup(folder: string, files: readonly KeyFile[], onEvent: TribListener): KeyFile[] {
   const presentIds = new Set(files.flatMap(({ name }) => OF_A_NODE.exec(name)?.[1] ?? []))
-  if (presentIds.size > 0) {
-    const ids = primaryIdsIn(folder)
-    refuseMissingPrimaries(folder, ids.length, ids.filter((id) => presentIds.has(id)).length)
-  }
+  const ids = presentIds.size > 0 ? primaryIdsIn(folder) : []
+  if (presentIds.size > 0) refuseMissingPrimaries(folder, ids.length, ids.filter((id) => presentIds.has(id)).length)
   const keyCounts = readKeyCounts(folder)
   for (const [name, keyCount] of keyCounts) if (keyCount > 0 && !existsSync(join(folder, name))) throw notWhole(folder, `${name} is missing`)
-  return files.map((file) => ({ ...file, keyCount: keyCounts.get(file.name) }))
+  return files.flatMap((file) => {
+    const nodeId = OF_A_NODE_IN_ANY_DATABASE.exec(file.name)?.[1]
+    if (nodeId === undefined || (keyCounts.size > 0 ? keyCounts.has(file.name) : ids.includes(nodeId))) return [{ ...file, keyCount: keyCounts.get(file.name) }]
+    onEvent({ kind: 'warning', text: leftOutWords(file.name) })
+    return []
+  })
 }
 
 function readFolder(folder: string): readonly KeyFile[] {

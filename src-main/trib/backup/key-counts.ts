@@ -23,3 +23,7 @@ export function readKeyCounts(folder: string): ReadonlyMap<string, number> {
 export function notWhole(folder: string, lack: string): TribRefusal {
   return new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} is not whole: ${lack}. --partial restores what it holds.`])
 }
+
+export function leftOutWords(fileName: string): string {
+  return `${fileName} is no part of the last backup in this folder, and is left out.`
+}

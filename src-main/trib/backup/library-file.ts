@@ -5,6 +5,7 @@ import type { TribListener } from '../event.ts'
 import type { Libraries } from '../function-libraries.ts'
 import { TribRefusal } from '../refusal.ts'
 import { LIBRARY_FILE, UNFINISHED, type KeyFile } from './backup-folder.ts'
+import { leftOutWords, readKeyCounts } from './key-counts.ts'
 import { librariesInSnapshot } from './snapshot-backup.ts'
 
 export type NamedCode = readonly [name: Bytes, code: Bytes]
@@ -31,9 +32,16 @@ export function readLibraryFile(folder: string, fileName: string): NamedCode[] {
 /** The function libraries that belong to these files of a backup. @throws TribRefusal */
 export async function librariesToRestore(folder: string, files: readonly KeyFile[], onEvent: TribListener): Promise<Libraries> {
   const snapshots = files.filter(({ database }) => database === 'snapshot')
-  const found = snapshots.length > 0 ? [] : readLibraryFile(folder, LIBRARY_FILE + (files.some(({ isFinished }) => isFinished) ? '' : UNFINISHED))
+  const found = snapshots.length > 0 || isLeftOver(folder, files, onEvent) ? [] : readLibraryFile(folder, LIBRARY_FILE + (files.some(({ isFinished }) => isFinished) ? '' : UNFINISHED))
   for (const { name } of snapshots) found.push(...(await librariesInSnapshot(folder, name)))
   return firstOfEach(found, onEvent)
+}
+
+/** A copy of a backup's folder may still have the file of an earlier backup. */
+function isLeftOver(folder: string, files: readonly KeyFile[], onEvent: TribListener): boolean {
+  if (files.every(({ keyCount }) => keyCount === undefined) || readKeyCounts(folder).has(LIBRARY_FILE) || !existsSync(join(folder, LIBRARY_FILE))) return false
+  onEvent({ kind: 'warning', text: leftOutWords(LIBRARY_FILE) })
+  return true
 }
 
 /** Primaries don't share functions by themselves, so they may disagree. */

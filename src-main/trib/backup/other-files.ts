@@ -25,7 +25,17 @@ export function refuseNewerFiles(folder: string, chosen: readonly string[], isPa
     const advice = isSnapshot(newer) && dirname(newer) === '.' ? 'Put the RDB files and nodes.json into a folder of their own.' : 'Start a server on these files, and use trib import.'
     throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${newer} has newer writes than the files beside it, and restore does not read it.`, `      ${advice} --partial restores the older files.`])
   }
-  if (others.length > 0) onEvent({ kind: 'warning', text: `These files may have other keys, and are not read: ${others.join(', ')}` })
+  const unread = [...new Set([...others, ...snapshotsElsewhere(folder)])]
+  if (unread.length > 0) onEvent({ kind: 'warning', text: `These files may have other keys, and are not read: ${unread.join(', ')}` })
+}
+
+/** Numbered copies, as `dump.rdb.1`, and those in a folder for each node. */
+function snapshotsElsewhere(folder: string): string[] {
+  return readdirSync(folder).flatMap((entry) => {
+    if (statSync(join(folder, entry), { throwIfNoEntry: false })?.isDirectory() !== true) return /^[^.].*\.rdb\.\d+$/i.test(entry) ? [entry] : []
+    // `appendOnlyFiles` has warned of a folder that can't be read.
+    return namesIn(join(folder, entry), () => undefined).filter(isSnapshot).map((name) => join(entry, name))
+  })
 }
 
 /** Since Redis 7.0 they are in a folder of their own, which may have any name. */

@@ -7,7 +7,7 @@ import type { TribListener } from '../event.ts'
 import { libraryNameOf } from '../function-libraries.ts'
 import { TribRefusal } from '../refusal.ts'
 import { LAYOUT_FILE } from './backup-folder.ts'
-import { notWhole } from './key-counts.ts'
+import { leftOutWords, notWhole } from './key-counts.ts'
 import type { KeyBatch } from './stored-key.ts'
 
 /* Backups that consist of RDB files: those of `redis-cli --cluster backup` and of `slotscope cli --rdb`, or files copied from servers. */
@@ -32,7 +32,7 @@ export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribLis
   const current = ids.flatMap((id) => newestFirst.find((name) => name.endsWith(`-${id}.rdb`)) ?? [])
   if (!isPartial) refuseMissingPrimaries(folder, ids.length, current.length)
   if (ids.length === 0) return names
-  for (const name of names) if (!current.includes(name)) onEvent({ kind: 'warning', text: `${name} is no part of the last backup in this folder, and is left out.` })
+  for (const name of names) if (!current.includes(name)) onEvent({ kind: 'warning', text: leftOutWords(name) })
   return current
 }
 

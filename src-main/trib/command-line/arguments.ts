@@ -64,7 +64,7 @@ export function parseTribArguments(subcommand: SubcommandWords, rest: readonly s
     if (option === undefined) {
       if (arg.startsWith('-') && arg !== '-' && subcommand.takesForeignWords !== true) throw unknownWord(`Unrecognized option '${spelling}' for trib ${subcommand.name}`, spelling, known.flatMap(({ spellings }) => spellings))
       operands.push(arg)
-    } else if (!option.takesValue) options.set(option.name, '')
+    } else if (!option.takesValue) setSwitch(options, option, equals === -1 ? 'yes' : arg.slice(equals + 1), spelling)
     else if (equals !== -1) setValue(options, option, arg.slice(equals + 1))
     else i = readValues(rest, i, option, spelling, options)
   }
@@ -86,9 +86,18 @@ function readValues(args: readonly string[], at: number, option: OptionSpec, spe
   return last
 }
 
-/** The values of a repeated option are joined with newlines. */
+/** Templates of scripts write switches as `--replace=false`. */
+function setSwitch(options: Map<string, string>, { name }: OptionSpec, value: string, spelling: string): void {
+  if (/^(true|yes|on|1)$/i.test(value)) options.set(name, '')
+  else if (/^(false|no|off|0)$/i.test(value)) options.delete(name)
+  else throw new UsageError(`Invalid value '${value}' for ${spelling}: give true, false or no value`)
+}
+
+/** The values of a repeated option are joined with newlines. Of any other, the last counts. */
 function setValue(options: Map<string, string>, { name, isRepeated }: OptionSpec, value: string): void {
   const before = options.get(name)
+  // A second one of these looks as if it added to the first.
+  if (['from', 'to', 'ranges'].includes(name) && (before ?? value) !== value) throw new UsageError(`--${name} is given twice. Give it once${name === 'to' ? '' : ', with commas where it takes a list'}`)
   options.set(name, isRepeated === true && before !== undefined ? `${before}\n${value}` : value)
 }
 

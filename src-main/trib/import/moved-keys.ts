@@ -12,6 +12,13 @@ export interface MovedBatch {
   readonly isChecked?: true
 }
 
+/** What an import's source was when the import began. */
+export interface SourceAtStart {
+  /** Empty if this user may not ask. */
+  readonly runId: string
+  readonly keyCount: number
+}
+
 /**
  * Remembers which keys an import has brought into a cluster, as JSON lines in a file beside its journal. Without it, a rollback could not
  * tell them from the cluster's own keys. Keys are on disk before they are sent; those that did not go are noted afterwards.
@@ -39,6 +46,11 @@ export class MovedKeys {
    */
   static refuseBegun(path: string): void {
     if (existsSync(path)) throw new TribRefusal('BAD_PLAN', ['[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume', `      If it is not listed there, it has ended: then delete ${path}`])
+  }
+
+  /** Call it before the first keys are sent. */
+  began({ runId, keyCount }: SourceAtStart): void {
+    this.append(['source', base64(runId), base64(String(keyCount))])
   }
 
   /** @param ownKeys those of them that the cluster has already, and that are not to be overwritten */
@@ -92,6 +104,20 @@ export async function* readMovedKeys(path: string): AsyncGenerator<MovedBatch> {
     ownKeys = word === 'own' ? new Set(keys) : undefined
   }
   if (sent !== undefined) yield unsettled(sent)
+}
+
+/** Undefined before the import has begun, and for files of earlier releases. */
+export async function readSourceAtStart(path: string): Promise<SourceAtStart | undefined> {
+  const input = createReadStream(path, 'utf8')
+  try {
+    for await (const line of createInterface({ input })) {
+      const [word, runId = '', keyCount] = wordsOf(line)
+      if (word === 'source') return { runId, keyCount: Number(keyCount) }
+    }
+    return undefined
+  } finally {
+    input.destroy()
+  }
 }
 
 interface SentKeys {

@@ -7,6 +7,8 @@ import type { OperationContext } from './operation-context.ts'
 const POLL_MS = 50
 /** A node that missed a message gets the news with the next one, within half its node timeout (clusterCron). */
 const SETTLE_MS = 10_000
+/** For a user who has stopped the operation. */
+const STOPPING_MS = 1000
 /** A wait that takes longer than this is reported. */
 const SAY_AFTER_MS = 2000
 /** A node that takes longer than this to answer is left out. */
@@ -30,10 +32,12 @@ export function settleEpochs(context: Settling): Promise<void> {
  * primaries know the same epoch. Gossip takes a while, and whoever checks or changes the cluster next should not find a dispute that is
  * none. This doesn't affect how the operation ends. Never throws.
  */
-export function settle(context: Pick<Settling, 'nodes' | 'onEvent'>): Promise<void> {
-  const { nodes } = context
+export function settle(context: Settling): Promise<void> {
+  const { nodes, signal } = context
+  const endsAtMs = performance.now() + STOPPING_MS
   const all = nodes.members.map(({ nodeId }) => nodeId)
   return wait({ ...context, signal: undefined }, 'agree on the slots', async () => {
+    if (signal?.aborted === true && performance.now() > endsAtMs) return true
     const views = await viewsOf(nodes, all)
     return isOne(views.map(({ lines }) => slotSignature(lines))) && isOne(views.filter(({ myself }) => myself.role === 'primary').map(epochOf))
   })

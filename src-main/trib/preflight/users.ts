@@ -41,13 +41,14 @@ async function lackOfLogin(primary: TribNode | undefined, successor: TribNode): 
   return [`${primary.name} has no masterauth, unlike ${successor.name}. It may be unable to follow that node afterwards, which leaves the shard without a replica.`]
 }
 
-/** A warning for each node whose users are not those of `model`. None where this user may not list them. @throws ConnectFailure */
+/** A warning for each node whose users are not those of `model`. None if this user may list them at neither. @throws ConnectFailure */
 export async function differentUsers(model: TribNode, nodes: readonly TribNode[]): Promise<string[]> {
-  const wanted = nodes.length === 0 ? undefined : await usersOf(model)
-  if (wanted === undefined) return []
-  const found = await Promise.all(nodes.map(usersOf))
+  if (nodes.length === 0) return []
+  const [wanted, ...found] = await Promise.all([model, ...nodes].map(usersOf))
   return nodes.flatMap((node, i) => {
-    const names = changedUsers(wanted, found[i] ?? wanted)
+    const own = found[i]
+    if (wanted === undefined || own === undefined) return wanted === own ? [] : [`This user may list the ACL users of only one of ${node.name} and ${model.name}, so they are not the same.`]
+    const names = changedUsers(wanted, own)
     return names.length === 0 ? [] : [`These ACL users differ between ${node.name} and ${model.name}: ${names.map(keyText).join(', ')}. Nodes don't share users, so clients may be refused there, or get more rights.`]
   })
 }

@@ -72,14 +72,19 @@ async function refuseDroppingStrays(node: TribNode, context: StepContext): Promi
 
 /** Users that were set at run time and never saved end with their process. The other nodes still have them. */
 async function refuseLostUsers(node: TribNode, before: Users, formerRelease: string | undefined, { verification }: StepContext): Promise<void> {
-  const after = (await usersOf(node)) ?? before
+  const after = await usersOf(node)
+  if (after === undefined) throw lostUsers(`This user may no longer list the ACL users of ${node.name}, so they are not as they were before its restart.`)
   const names = changedUsers(before, after)
   if (names.length === 0) return
   const text = changedUsersText(node, names)
   // An upgrade may list the same rights in other words, but not the same login.
   const isUpgraded = (await serverFacts(node)).release !== formerRelease
   if (isUpgraded && names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubtForGood(text)
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
+  throw lostUsers(text)
+}
+
+function lostUsers(text: string): TribRefusal {
+  return new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
 }
 
 /** For a node that was restarted while the operation stood still. Its user may have resumed because they don't want these users any more. */

@@ -82,6 +82,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining(`not as they were before its restart: ${user}`)])
   })
 
+  it('is named if its users cannot be listed when it joins', async () => {
+    const { cluster } = await threePrimaries('redis-7.4', 1)
+    await cluster.nodes[3]!.call('acl', 'setuser', 'default', '-acl')
+    expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--yes')).stdout).toContain(`may list the ACL users of only one of ${cluster.address(3)}`)
+  })
+
   it('keeps its half of a slot, although it serves none yet', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4', 1)
     const target = cluster.nodes[3]!

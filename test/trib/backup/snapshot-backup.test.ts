@@ -1,10 +1,11 @@
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { Crc64 } from '../../../src-main/engine/replication/rdb/crc64.ts'
 import { filesToRestore } from '../../../src-main/trib/backup/files-to-restore.ts'
+import { librariesToRestore } from '../../../src-main/trib/backup/library-file.ts'
 import { librariesInSnapshot, readSnapshot } from '../../../src-main/trib/backup/snapshot-backup.ts'
 import type { KeyBatch } from '../../../src-main/trib/backup/stored-key.ts'
 import type { TribEvent } from '../../../src-main/trib/event.ts'
@@ -40,6 +41,22 @@ it.each([[undefined, 'nodes.json is missing or damaged'], [LAYOUT.slice(0, -2), 
   if (layout !== undefined) save('nodes.json', layout)
   expect(chosen).toThrow(`is not whole: ${lack}.`)
   expect(chosen(true)).toEqual([fileOf('a')])
+})
+
+it.each([true, false])('a copy of a folder of trib leaves out what earlier backups left there (with key counts: %s)', async (hasCounts) => {
+  const [a, b, c] = ['a', 'b', 'c'].map((node) => `keys-10.0.0.1-7000-${node.repeat(40)}.jsonl`)
+  for (const name of [a, b, c, `db3-${c}`]) save(name!)
+  save('functions.jsonl', '["old","AA=="]\n')
+  save('nodes.json', LAYOUT)
+  if (hasCounts) save('key-counts.json', JSON.stringify({ [a!]: 0, [b!]: 0 }))
+  const files = filesToRestore({ folder }, (event) => events.push(event))
+  expect([files.map(({ name }) => name), events.length, (await librariesToRestore(folder, files, () => undefined)).size]).toEqual([[a, b], 2, hasCounts ? 0 : 1])
+})
+
+it('RDB files that are not read are named', () => {
+  mkdirSync(join(folder, 'node2'))
+  for (const name of ['dump.rdb', 'dump.rdb.1', join('node2', 'dump.rdb')]) save(name)
+  expect([chosen(), events]).toEqual([['dump.rdb'], [{ kind: 'warning', text: `These files may have other keys, and are not read: dump.rdb.1, ${join('node2', 'dump.rdb')}` }]])
 })
 
 it('a snapshot gives keys in batches by database, with the time they had left when it was made', async () => {

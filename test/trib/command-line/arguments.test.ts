@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { accessOptions, decimalOption, givenJournalPlace, givesAccess, moveSettings, nodeOperand, numberOption, parseTribArguments, seedOperand, UsageError } from '../../../src-main/trib/command-line/arguments.ts'
-import { MOVE_OPTIONS, REPLICAS, WEIGHT } from '../../../src-main/trib/command-line/options.ts'
+import { MOVE_OPTIONS, RANGES, REPLICAS, WEIGHT } from '../../../src-main/trib/command-line/options.ts'
 
-const WORDS = { name: 'try', operands: '', summary: '', options: [REPLICAS, WEIGHT, ...MOVE_OPTIONS] }
+const WORDS = { name: 'try', operands: '', summary: '', options: [REPLICAS, RANGES, WEIGHT, ...MOVE_OPTIONS] }
 const parsed = (...args: string[]) => parseTribArguments(WORDS, args)
 const optionsOf = (...args: string[]): Record<string, string> => Object.fromEntries(parsed(...args).options)
 const given = (options: Record<string, string>): ReadonlyMap<string, string> => new Map(Object.entries(options))
@@ -12,6 +12,7 @@ describe('the words after a subcommand', () => {
   it.each([
     [['--replicas', '1', 'a', 'b'], ['a', 'b'], { replicas: '1' }],
     [['a', '--cluster-replicas=2'], ['a'], { replicas: '2' }],
+    [['--yes=true', '--replace', '--replace=False', '--allow-eviction=0'], [], { yes: '' }],
     [['--plan-out=a=b'], [], { 'plan-out': 'a=b' }],
     [['-a', 'secret', '--yes', '-', 'x=y'], ['-', 'x=y'], { pass: 'secret', yes: '' }],
     [['--replicas', '1', '--replicas', '2'], [], { replicas: '2' }],
@@ -26,6 +27,8 @@ describe('the words after a subcommand', () => {
 
   it.each([
     [['--nonsense=1'], "Unrecognized option '--nonsense' for trib try"],
+    [['--yes='], "Invalid value '' for --yes: give true, false or no value"],
+    [['--ranges', '1', '--ranges=2'], '--ranges is given twice. Give it once, with commas where it takes a list'],
     [['-x=1'], "Unrecognized option '-x=1' for trib try"],
     [['a', '--replicas'], "Option '--replicas' needs a value"],
     [['--cluster-weight'], "Option '--cluster-weight' needs a value"],

@@ -89,10 +89,11 @@ describe('after the last step', () => {
     expect(await passTimeUntil(settle(context))).toBeLessThan(50)
   })
 
-  it('waits also for who has stopped the operation, and says what for', async () => {
+  it('waits only a second for who has stopped the operation, and otherwise says what for', async () => {
     cluster.node('a').replies['CLUSTER NODES'] = cluster.linesFor(cluster.node('a')).replace('0-8000', '0-7000')
     const stopped = { ...context, signal: AbortSignal.abort() }
-    expect(await passTimeUntil(settle(stopped))).toBe(10_050)
+    expect(await passTimeUntil(settle(stopped))).toBe(1050)
+    expect(await passTimeUntil(settle(context))).toBe(10_050)
     expect(events).toMatchObject([{ kind: 'settling', text: 'The nodes do not agree on the slots yet.' }, { kind: 'warning', text: 'After 10 s the nodes do not agree on the slots yet. See: slotscope trib check' }])
   })
 })
