@@ -6,13 +6,13 @@ import * as option from './options.ts'
 import type { Subcommand } from './subcommand.ts'
 
 const MOVE_SETTINGS = [option.THROTTLE, option.PIPELINE, option.TIMEOUT, option.REPLACE, option.MOVE_BIG_KEYS, option.MIGRATION, option.ALLOW_EVICTION]
-const OPTIONS = [option.YES, ...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS]
+const OPTIONS = [option.YES, ...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS, option.ACCEPT_MISSING_KEYS]
 
 export const resumeCommand: Subcommand = {
   name: 'resume',
   operands: '[operation]',
   summary: 'Continues an interrupted operation; without a name, lists them.',
-  options: [...OPTIONS, option.ACCEPT_MISSING_KEYS],
+  options: OPTIONS,
   async run(session) {
     const [operationId] = session.args.operands
     if (operationId === undefined) return showUnfinished(session)

@@ -12,8 +12,8 @@ export interface MovedBatch {
   readonly isChecked?: true
 }
 
-/** What an import's source was when the import began. */
-export interface SourceAtStart {
+/** What an import's source is known by. */
+export interface SourceFacts {
   /** Empty if this user may not ask. */
   readonly runId: string
   readonly keyCount: number
@@ -49,7 +49,7 @@ export class MovedKeys {
   }
 
   /** Call it before the first keys are sent. */
-  began({ runId, keyCount }: SourceAtStart): void {
+  began({ runId, keyCount }: SourceFacts): void {
     this.append(['source', base64(runId), base64(String(keyCount))])
   }
 
@@ -107,7 +107,7 @@ export async function* readMovedKeys(path: string): AsyncGenerator<MovedBatch> {
 }
 
 /** Undefined before the import has begun, and for files of earlier releases. */
-export async function readSourceAtStart(path: string): Promise<SourceAtStart | undefined> {
+export async function readSourceAtStart(path: string): Promise<SourceFacts | undefined> {
   const input = createReadStream(path, 'utf8')
   try {
     for await (const line of createInterface({ input })) {

@@ -63,6 +63,8 @@ export interface OperationContext {
   readonly operationId?: string | undefined
   /** Undefined if nobody but the user can restart nodes. */
   readonly restartNode?: RestartNode | undefined
+  /** The user has said to go on although keys are missing. */
+  readonly acceptsMissingKeys?: boolean | undefined
   /** Where values are saved that are deleted at a node and that no other node has. Undefined for operations without a journal. */
   readonly asideFolder?: string | undefined
   /** Undefined for operations that touch no key, or have no journal. */

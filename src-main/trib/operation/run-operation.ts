@@ -230,7 +230,7 @@ async function closing(journal: Journal, act: () => Promise<void>): Promise<void
 }
 
 async function withCluster(plan: OperationPlan, operationId: string, settings: MoveSettings, request: RunRequest, act: (context: OperationContext) => Promise<void>): Promise<void> {
-  const { onEvent, signal, sourceAccess, sentinelAccess, askSwitchOver, restartNode, credentials, tls, path } = request
+  const { onEvent, signal, sourceAccess, sentinelAccess, askSwitchOver, restartNode, acceptsMissingKeys, credentials, tls, path } = request
   const log = new OperationLog(folderOfJournal(request, operationId), operationId, (text) => onEvent({ kind: 'warning', text }))
   const nodes = new NodePool(plan.nodes, request, (node, commands) => log.sent(node.name, commands))
   const meter = new MoveMeter(onEvent, request.throttle ?? { keysPerSecond: settings.keysPerSecond })
@@ -247,7 +247,7 @@ async function withCluster(plan: OperationPlan, operationId: string, settings: M
       else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified') for (const line of linesOf(event)) log.note(line)
       onEvent(event)
     }
-    const context = { nodes, access: { credentials, tls, path }, sourceAccess, sentinelAccess, askSwitchOver, settings, meter, onEvent: hear, signal, operationId, restartNode, asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId) }
+    const context = { nodes, access: { credentials, tls, path }, sourceAccess, sentinelAccess, askSwitchOver, settings, meter, onEvent: hear, signal, operationId, restartNode, acceptsMissingKeys, asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId) }
     await settleEpochs(context)
     await act(context).finally(() => settle(context))
     await closeAtReplicas(context)

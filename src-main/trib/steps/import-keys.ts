@@ -13,10 +13,11 @@ import { isBusy, sendFirstKey } from '../import/first-key.ts'
 import { connectSource } from '../import/import-source.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { namesOf } from '../import/live/live-words.ts'
-import { MovedKeys, readMovedKeys, readSourceAtStart, removeMovedKeys } from '../import/moved-keys.ts'
+import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
 import { doubtFormerValues, notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
+import { checkSameSource, sourceFacts } from '../import/same-source.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { briefPortions } from '../mover/brief-portions.ts'
@@ -28,7 +29,6 @@ import type { ImportKeysStep } from '../plan/step.ts'
 import { refuseThreadedWrites } from '../preflight/threaded-writes.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
-import { serverFacts } from '../server-facts.ts'
 import { serverWords } from '../server-words.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keysOfServer } from '../verify/coming-keys.ts'
@@ -46,11 +46,13 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     try {
       if (!step.copy) await refuseThreadedWrites(source)
       const owners = await SlotOwners.of(context)
-      if (context.touched.length === 0) {
+      const isFirst = context.touched.length === 0
+      if (isFirst) {
         if (step.movedKeysPath !== undefined) MovedKeys.refuseBegun(step.movedKeysPath)
         context.touch(owners.slots)
-      }
+      } else await checkSameSource(source, step, context)
       moved = step.movedKeysPath === undefined ? undefined : MovedKeys.open(step.movedKeysPath)
+      if (isFirst) moved?.began(await sourceFacts(source))
       await new ImportRun(source, step, context, owners, moved).all()
     } finally {
       moved?.close()
@@ -66,6 +68,7 @@ export const importKeys: StepSpec<ImportKeysStep> = {
     }
     const source = await connectSource(step, context.sourceAccess)
     try {
+      await checkSameSource(source, step, context)
       await (await BringBack.to(source, step, context)).all(step.movedKeysPath)
       // From here on, keys of these names are the cluster's own again. Another attempt must not take them for imported ones.
       removeMovedKeys(step.movedKeysPath)
@@ -127,7 +130,6 @@ class ImportRun {
     const guards = await this.guardsOf(this.owners.nodeIds)
     const bigKeys = await BigImportKeys.of(this.source, this.owners, this.context)
     const keyCount = await this.source.databaseSize()
-    await this.doubtChangedSource(keyCount)
     this.context.onEvent({ kind: 'note', text: `*** Importing ${keyCount} keys from DB ${this.step.db}` })
     this.context.meter.expect(0, keyCount)
     for await (const keys of scanKeys(this.source)) {
@@ -180,19 +182,6 @@ class ImportRun {
       if (keys.length === 0) continue
       return context.verification?.doubt(`${source.name} still has ${counted(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`)
     }
-  }
-
-  /** A resume expects only the keys that the source has by then. */
-  private async doubtChangedSource(keyCount: number): Promise<void> {
-    const { source, step: { movedKeysPath }, context: { verification } } = this
-    if (movedKeysPath === undefined) return
-    const runId = (await serverFacts(source)).runId ?? ''
-    const first = await readSourceAtStart(movedKeysPath)
-    if (first === undefined) return this.moved?.began({ runId, keyCount })
-    const knownCount = keyCount + this.movedBefore.length
-    const isRestarted = runId !== first.runId && runId !== '' && first.runId !== ''
-    if (!isRestarted && knownCount + this.unsure.size >= first.keyCount / 2) return
-    verification?.doubtForGood(`${source.name} ${isRestarted ? 'was restarted' : 'has lost keys'} during this import. It had ${counted(first.keyCount, 'key')} at first, and ${knownCount} are there or have been moved. What it has lost is not imported.`)
   }
 
   private async doubtStaleSource(): Promise<void> {

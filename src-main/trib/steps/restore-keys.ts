@@ -15,6 +15,7 @@ import { keysOfFiles } from '../verify/coming-keys.ts'
 export const restoreKeys: StepSpec<RestoreKeysStep> = {
   async perform(step, context) {
     const { onEvent, signal, meter, verification } = context
+    if (context.settings.replace && !step.replace) onEvent({ kind: 'warning', text: 'This restore was planned without --replace, so keys that are there stay. Start a new one to overwrite them.' })
     const overwritten = context.asideFolder === undefined ? undefined : new OverwrittenValues(context.asideFolder, onEvent)
     // What is left out of the folder was named when the restore was planned.
     const files = filesToRestore(step, () => undefined)

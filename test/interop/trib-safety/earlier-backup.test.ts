@@ -35,6 +35,15 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({ code: 1, stderr: expect.stringContaining('has changed since this restore was planned') })
   })
 
+  it('says that its resume does not overwrite keys, whatever that is told', async () => {
+    const { cluster, source, folder } = await backedUp()
+    await source.call('flushall')
+    await source.call('acl', 'setuser', 'default', '-restore')
+    const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--yes')
+    await source.call('acl', 'setuser', 'default', '+restore')
+    expect((await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!, '--replace')).stdout).toContain('planned without --replace')
+  })
+
   it('is not whole without its function libraries', async () => {
     const { cluster, folder } = await backedUp()
     rmSync(join(folder, 'functions.jsonl'))
