@@ -5,6 +5,7 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { replicasToWrite } from '../preflight/takes-writes.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
+import { stoppedAtSafePoint } from './stopping.ts'
 
 /** A node that has just joined says that the cluster is down for up to 2 s plus one node timeout, of which at most 5 s count (clusterUpdateState). */
 const NEWCOMER_MS = 8000
@@ -20,7 +21,7 @@ const SYNC_POLL_MS = 100
  */
 export async function waitUntilReady({ sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>, context: StepContext): Promise<void> {
   const [source, target] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
-  await waitUntilServing(target)
+  await waitUntilServing(target, context.signal)
   await waitFor(context, () => lackOfReplicas(target), SYNC_MS, SYNC_POLL_MS)
   const ownWord = async ({ nodeId }: ClusterNodeLine): Promise<ClusterNodeLine | undefined> => {
     return context.nodes.get(nodeId).then(async (node) => (await node.view()).myself, () => undefined)
@@ -37,11 +38,12 @@ async function lackOfReplicas(target: TribNode): Promise<string | undefined> {
  * Waits as long as the target takes the cluster for down, because it would refuse redirected clients, and the keys as well. If it still
  * does in the end, the move is tried all the same: the slots it gets may be what makes the cluster whole.
  */
-async function waitUntilServing(target: TribNode): Promise<void> {
+async function waitUntilServing(target: TribNode, signal: AbortSignal | undefined): Promise<void> {
   const endsAt = performance.now() + NEWCOMER_MS
   while (performance.now() < endsAt) {
     const { info } = await target.view()
     if (info.get('cluster_state') !== 'fail') return
+    if (signal?.aborted === true) throw stoppedAtSafePoint()
     await delay(50)
   }
 }

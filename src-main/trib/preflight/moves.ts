@@ -64,6 +64,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     take(own, await checkTotal(target, own))
   }
   for (const [source, own] of Map.groupBy(moves, (move) => move.source)) take(own, await checkLastSlot(source, own))
+  for (const move of moves) if (move.slots.some((slot) => keyByKey.has(slot)) && (await mayGoAtomically(move, settings))) await refuseWithoutRights(move)
   return { keyByKey, warnings: [...warnings] }
 }
 
@@ -137,12 +138,20 @@ async function checkDatabases({ source, target }: ComingMove, { migration }: Mov
   return migration !== 'atomic' && (await source.hasManyDatabases()) ? { obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.` } : {}
 }
 
-async function checkRights({ source, target, slots }: ComingMove, settings: MoveSettings): Promise<Finding> {
-  if (whyAskedForKeys(settings) === undefined && (await commonDialect(source, target)) !== undefined) return {}
+/** A move that another check sends key by key is asked when all have run. */
+async function checkRights(move: ComingMove, settings: MoveSettings): Promise<Finding> {
+  if (!(await mayGoAtomically(move, settings))) await refuseWithoutRights(move)
+  return {}
+}
+
+async function mayGoAtomically({ source, target }: ComingMove, settings: MoveSettings): Promise<boolean> {
+  return whyAskedForKeys(settings) === undefined && (await commonDialect(source, target)) !== undefined
+}
+
+async function refuseWithoutRights({ source, target, slots }: ComingMove): Promise<void> {
   await refuseWithoutSelect(target)
   await refuseWithoutRestore(source, target, slots)
   await refuseForbiddenKeys(source, target, slots)
-  return {}
 }
 
 /** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */

@@ -49,6 +49,13 @@ describe.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissi
     expect([stdout, migrations, await sizesOf(source, target)]).toEqual([expect.stringContaining('[OK] Verified'), [], [1, 20]])
   })
 
+  it('asks for the rights that this takes before it opens a slot', async () => {
+    const { source, move } = await filled(kind)
+    await source.call('acl', 'setuser', 'default', 'resetkeys', '~other*')
+    const { code, stderr } = await move()
+    expect([code, stderr, await slotsAt(source)]).toEqual([1, expect.stringContaining('may not access the key'), '0-5460'])
+  })
+
   it('stops an atomic move during which they begin to', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
     let written: Promise<unknown> | undefined
