@@ -14,7 +14,7 @@ import { preflightOperation, receiversOf } from '../preflight/operation.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { refuseRemovingUsedNodes } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
-import { renewShardIds } from '../steps/reset.ts'
+import { renewIds, renewIdsOfNewcomers } from '../steps/reset.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
@@ -75,7 +75,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
       request.onEvent({ kind: 'journal', operationId, path: journal.path })
       await closing(journal, () => new Executor(plan.steps, journal, checked).run())
     })
-    await renewShardIds(plan, context)
+    await renewIds(plan, context)
   })
 }
 
@@ -115,7 +115,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
       journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
       await closing(journal, () => new Executor(header.plan.steps, journal, { ...checked, moveRefusal }, findJournal(folder, operationId)).run())
     })
-    await renewShardIds(header.plan, context)
+    await renewIds(header.plan, context)
   })
 }
 
@@ -138,6 +138,7 @@ export async function rollBackOperation(operationId: string, request: RunRequest
       journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
       await closing(journal, () => new Executor(header.plan.steps, journal, checked, state).rollBack())
     })
+    await renewIdsOfNewcomers(header.plan, context)
   })
 }
 

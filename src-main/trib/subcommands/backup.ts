@@ -15,8 +15,10 @@ import { countsBySlot } from '../key-sample.ts'
 import { missingPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { countKeys } from '../mover/slot-commands.ts'
+import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
+import { serverFacts } from '../server-facts.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
 import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
 import { reportCheck } from './check.ts'
@@ -64,6 +66,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     await keepLibraries(view, folder, onEvent)
     const keyCount = await keepKeys(view, folder, request)
     await refuseIncomplete(view)
+    await refuseHiddenKeys(view, request)
     const checked = await check.finish(folder.path, folder.unfinishedKeyFiles)
     onEvent(checkedEvent(checked))
     const earlier = folder.keepLargerBackup()
@@ -171,6 +174,14 @@ async function refuseIncomplete(view: ClusterView): Promise<void> {
     const now = (await node.view()).myself
     if (now.role !== myself.role || slotSignature([now]) !== slotSignature([myself])) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`])
   }
+}
+
+/** Since 8.4, SCAN of Redis passes over the keys of slots that a node does not serve. */
+async function refuseHiddenKeys(view: ClusterView, request: BackupRequest): Promise<void> {
+  const versions = await Promise.all(view.loaded.map(async ({ node }) => (await serverFacts(node)).redisVersion ?? Infinity))
+  const hiding = await findHidingNodes({ ...view, loaded: view.loaded.filter((_, i) => versions[i]! >= 8_004_000) }, request)
+  const [finding] = hiddenKeyFindings(hiding)
+  if (finding !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] ${finding.sentence}`, '      They cannot be read. Bring them to their owners first: slotscope trib fix'])
 }
 
 /** A primary that is cut off goes on claiming the slots that its replica has taken over. A restore could not tell whose values count. */

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../support/server-kinds.ts'
-import { namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
+import { leaveStrays, namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
 
 async function backedUp() {
@@ -57,4 +57,14 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     const { stdout } = await cluster.trib('rollback', /trib resume (\S+)/.exec(stderr)![1]!, '--yes')
     expect(stdout).toMatch(/does not bring back the values.*restore --replace.*Not fully verified/s)
   })
+})
+
+it.skipIf(isKindMissing('redis-8.8', 'hidden keys'))('a backup fails at keys that a node hides, also while a client writes there', async () => {
+  const { cluster, source } = await threePrimaries('redis-8.8')
+  await writeMixed(source, namesIn(5000, 5000))
+  await leaveStrays(source, cluster.ids[2]!, ['{a}stray'])
+  let isOver = false
+  const backingUp = cluster.trib('backup', cluster.address(0), join(cluster.journalFolder, 'backup')).finally(() => (isOver = true))
+  while (!isOver) await source.call('incr', 'b')
+  expect(await backingUp).toMatchObject({ code: 1, stderr: expect.stringContaining('slots that it does not serve') })
 })

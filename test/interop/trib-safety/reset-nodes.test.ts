@@ -106,3 +106,11 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a drained node', () => {
     expect([left, kept[0]! + kept[1]!]).toEqual([0, 2000])
   })
 })
+
+it.skipIf(isKindMissing('redis-6.2', WHAT))('a node that is removed while a member is away gets an id which that one does not know', async () => {
+  const { cluster } = await threePrimaries('redis-6.2', 2)
+  for (const i of [3, 4]) expectSuccess(await cluster.trib('add-node', cluster.address(i), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+  await cluster.nodes[4]!.crash()
+  expectSuccess(await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!))
+  expect(await cluster.nodes[3]!.text('cluster', 'myid')).not.toBe(cluster.ids[3])
+})
