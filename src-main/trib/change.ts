@@ -265,6 +265,9 @@ async function refuseUsedNewcomers({ steps, nodes }: OperationPlan, view: Cluste
 
 function refuseStale(plan: OperationPlan, view: ClusterView): void {
   if (plan.kind !== 'create' && !plan.nodes.some(({ nodeId }) => view.loaded.some(({ myself }) => myself.nodeId === nodeId))) throw new TribRefusal('BAD_PLAN', [`[ERR] This plan is for another cluster than that of ${view.loaded[0]!.node.name}.`])
+  // It would not be told to forget a node.
+  const stranger = plan.steps.some((step) => step.do === 'forget') ? view.loaded.find(({ myself }) => !plan.nodes.some(({ nodeId }) => nodeId === myself.nodeId)) : undefined
+  if (stranger !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] The cluster has changed since the plan was made: node ${stranger.node.name} has joined. Plan again.`])
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'meet' ? step.newcomerIds : [])))
   for (const step of plan.steps) {
     if (step.do === 'forget' && plan.kind === 'forget') refuseForgettingKeys(view, step.nodeId)

@@ -8,6 +8,7 @@ import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
+import { shardMembers } from '../verify/holders.ts'
 
 const FAILOVER_TIMEOUT_MS = 30_000
 /** A replica gives a manual failover up after 5 s, and tells only its log. */
@@ -17,8 +18,18 @@ type Mode = FailoverStep['mode']
 
 /** Sends CLUSTER FAILOVER to a replica, and waits until it says that it is a primary. */
 export const failover: StepSpec<FailoverStep> = {
-  perform: ({ nodeId, mode }, context) => promote(nodeId, mode, context),
+  async perform(step, context) {
+    await refuseOtherShard(step, context)
+    await promote(step.nodeId, step.mode, context)
+  },
   undo: ({ primaryId }, context) => promote(primaryId, 'plain', context),
+}
+
+/** The replica may have got another primary since the plan was made. One of its former siblings is fine: that was a failover. */
+async function refuseOtherShard({ nodeId, primaryId }: FailoverStep, { nodes }: StepContext): Promise<void> {
+  const presentId = (await (await nodes.get(nodeId)).view()).myself.primaryId
+  if (presentId === undefined || presentId === primaryId || shardMembers(nodes, [primaryId, nodeId]).includes(presentId)) return
+  throw new TribRefusal('BAD_PLAN', [`[ERR] The cluster has changed since the plan was made: ${nodes.nameOf(nodeId)} is a replica of ${nodes.nameOf(presentId)} now. Plan again.`])
 }
 
 async function promote(nodeId: string, mode: Mode, context: StepContext): Promise<void> {

@@ -28,6 +28,19 @@ describe.skipIf(isMissing)('a saved plan', () => {
     expect([stdout, await slotsAt(source)]).toEqual([expect.stringContaining('These options change nothing: --threshold'), '0-5460'])
   })
 
+  it('removes no node after another has joined, and fails over no other shard', async () => {
+    const { cluster, target } = await threePrimaries('redis-7.4', 2, ['--repl-diskless-sync-delay', '0'])
+    const [removal, failover] = ['removal.json', 'failover.json'].map((name) => join(cluster.journalFolder, name)) as [string, string]
+    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+    expectSuccess(await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!, '--dry-run', '--plan-out', removal))
+    expectSuccess(await cluster.trib('failover', cluster.address(3), '--dry-run', '--plan-out', failover))
+    expectSuccess(await cluster.trib('add-node', cluster.address(4), cluster.address(0), '--yes'))
+    expect(await cluster.trib('del-node', cluster.address(0), '--plan', removal, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining(`${cluster.address(4)} has joined`) })
+    await cluster.nodes[3]!.call('cluster', 'replicate', cluster.ids[1]!)
+    expect(await cluster.trib('failover', cluster.address(3), '--plan', failover, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining(`is a replica of ${cluster.address(1)} now`) })
+    expect(await slotsAt(target)).not.toBe('')
+  })
+
   it('of fix ends with 1 while other repairs are left', async () => {
     const { cluster, target } = await threePrimaries('redis-7.4')
     const plan = join(cluster.journalFolder, 'plan.json')
