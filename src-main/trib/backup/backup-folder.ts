@@ -1,4 +1,4 @@
-import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { KEY_COUNTS, writeKeyCounts } from './key-counts.ts'
 import { storedLine, type StoredKey } from './stored-key.ts'
@@ -62,7 +62,11 @@ export class BackupFolder {
    */
   async write(name: string, batches: AsyncIterable<readonly StoredKey[]>): Promise<number> {
     this.names.push(name)
-    const fd = openSync(join(this.path, name + UNFINISHED), 'w', 0o600)
+    const path = join(this.path, name + UNFINISHED)
+    // What an earlier attempt has read may be all that is left of a node that has lost its data since.
+    const earlier = existsSync(path) ? this.freePath(`${name}${UNFINISHED}.old`) : undefined
+    if (earlier !== undefined) renameSync(path, earlier)
+    const fd = openSync(path, 'w', 0o600)
     let keyCount = 0
     try {
       for await (const keys of batches) {
@@ -74,6 +78,7 @@ export class BackupFolder {
       return keyCount
     } finally {
       closeSync(fd)
+      if (earlier !== undefined && statSync(earlier).size <= 2 * statSync(path).size) rmSync(earlier)
     }
   }
 

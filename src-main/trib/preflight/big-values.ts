@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { bigKey, bigKeyLimitBytes } from '../mover/big-keys.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -24,7 +25,7 @@ export class BigValues {
 
   /** @param member any node of the cluster that gets the values @throws ConnectFailure */
   static async at(member: TribNode, settings: Pick<MoveSettings, 'moveBigKeys'> | undefined): Promise<BigValues> {
-    const isGuarded = settings?.moveBigKeys !== true && (await member.view()).lines.some(({ role }) => role === 'replica')
+    const isGuarded = settings?.moveBigKeys !== true && (await knowsOfReplicas(member))
     return new BigValues(isGuarded ? await bigKeyLimitBytes(member) : Infinity)
   }
 
@@ -47,4 +48,9 @@ export class BigValues {
       `      Raise cluster-node-timeout to ${Math.ceil(stopMs / 200) * 1000} (trib set-timeout), or take the risk with --move-big-keys.`,
     ])
   }
+}
+
+/** A new replica is connected some time before gossip tells of its role. */
+async function knowsOfReplicas(node: TribNode): Promise<boolean> {
+  return (await node.view()).lines.some(({ role }) => role === 'replica') || Number((await infoOf(node, 'replication')).get('connected_slaves') ?? 0) > 0
 }

@@ -4,7 +4,7 @@ import { infoOf } from '../import/live/info-of.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
-import { commonDialect } from '../mover/atomic/offered-dialect.ts'
+import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
 import { MsetexCalls } from '../mover/msetex-calls.ts'
 import { countKeys } from '../mover/slot-commands.ts'
@@ -29,6 +29,7 @@ export interface ComingMove {
   readonly source: TribNode
   readonly target: TribNode
   readonly targetReplicas: readonly TribNode[]
+  readonly sourceReplicas?: readonly TribNode[] | undefined
   readonly slots: readonly number[]
   /** It joins as part of the same plan, and gets the cluster's functions then. */
   readonly isNewcomer?: boolean | undefined
@@ -57,7 +58,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkThreads, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkThreads, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkSourceReplicas, checkWayBack, checkFunctions]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkReplicaRoom(target, own, settings, signal))
@@ -189,6 +190,16 @@ async function checkReplicas({ source, target, slots, targetReplicas }: ComingMo
     if ((await isLikeItsPrimary(replica, source)) || (await isLikeItsPrimary(replica, target))) continue
     const counts = countsBySlot(slots, await countKeys(source, slots))
     if (counts.size > 0) await refuseUnreadableAtReplica(replica, target, await payloadsOf(source, counts), source.name)
+  }
+  return {}
+}
+
+/** An older replica does not know the command with which its primary deletes whole slots. It would keep their keys, and could bring them back. */
+async function checkSourceReplicas({ source, target, sourceReplicas = [] }: ComingMove): Promise<Finding> {
+  const dialect = sourceReplicas.length === 0 ? undefined : await commonDialect(source, target)
+  if (dialect === undefined) return {}
+  for (const replica of sourceReplicas) {
+    if (!(await offeredDialects(replica)).has(dialect)) return { obstacle: `Replica ${replica.name} has no atomic migration, and would keep the keys that leave its master.` }
   }
   return {}
 }

@@ -44,7 +44,7 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
     const touched = slotsOf(past?.slots.get(index) ?? [])
     const move = direction === 'forward' ? await moveOn(step, context) : await moveBack(step, touched, context)
     if (move !== undefined && touched.length > 0) begun.add(move.target)
-    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, targetReplicas: replicasOf(move.target, members), isNewcomer: joining.has(step.targetId) })
+    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, targetReplicas: replicasOf(move.target, members), sourceReplicas: replicasOf(move.source, members), isNewcomer: joining.has(step.targetId) })
   }
   // An import of this operation's own may still be running. What its target hides was counted before it began.
   for (const target of new Set(moves.map((move) => move.target))) if (!begun.has(target)) await waitForImports(target, context)
@@ -118,7 +118,7 @@ export async function preflightPlanned(view: ClusterView, moves: readonly SlotMo
   const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), request)
   try {
     const nodes = new Map([...members, ...joining.map(({ nodeId }, i) => [nodeId, newcomers[i]!] as const)])
-    const coming = moves.map(({ sourceId, targetId, slots }) => ({ source: nodes.get(sourceId)!, target: nodes.get(targetId)!, targetReplicas: replicasOf(nodes.get(targetId)!, view.loaded), slots, isNewcomer: !members.has(targetId) }))
+    const coming = moves.map(({ sourceId, targetId, slots }) => ({ source: nodes.get(sourceId)!, target: nodes.get(targetId)!, targetReplicas: replicasOf(nodes.get(targetId)!, view.loaded), sourceReplicas: replicasOf(nodes.get(sourceId)!, view.loaded), slots, isNewcomer: !members.has(targetId) }))
     return await afterTrim(coming, request.settings ?? DEFAULT_MOVE_SETTINGS, { onEvent: request.onEvent, signal: request.signal })
   } finally {
     for (const node of newcomers) node.close()

@@ -11,6 +11,7 @@ import { refuseLosingNode } from '../safe-deletion.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
+import { DivergenceWatch } from './diverged-replica.ts'
 
 const POLL_MS = 100
 /** For a node that was restarted to load its data and copy what it missed. */
@@ -24,8 +25,9 @@ export const restart: StepSpec<RestartStep> = {
     const isDue = node !== undefined && (await runIdOf(node)) === step.runId
     const users = isDue ? await usersOf(node) : undefined
     const release = isDue ? (await serverFacts(node)).release : undefined
-    if (isDue) await askForRestart(step, node, context)
+    const divergence = isDue ? await askForRestart(step, node, context) : undefined
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
+    await divergence?.refuseKeptData()
     await context.verification?.refuseMissingKeys()
     if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, release, context)
     else if (step.userNames !== undefined) await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
@@ -33,18 +35,22 @@ export const restart: StepSpec<RestartStep> = {
   undo: async () => undefined,
 }
 
-async function askForRestart(step: RestartStep, node: TribNode, context: StepContext): Promise<void> {
+async function askForRestart(step: RestartStep, node: TribNode, context: StepContext): Promise<DivergenceWatch> {
   const { nodes, onEvent, signal, restartNode } = context
   await refuseNeededNode(node, context)
   await refuseDroppingStrays(node, context)
-  if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure))) return
+  const divergence = new DivergenceWatch(node, context)
+  await divergence.look()
+  if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure))) return divergence
   onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
   await waitFor({ signal, onEvent: () => undefined }, async () => {
+    await divergence.look()
     const objection = await refuseNeededNode(node, context).catch(objectionIn)
     if (await hasRestarted(step, context)) return undefined
     if (objection !== undefined) throw new TribRefusal(objection.code, [`[ERR] Do not restart ${node.name} now.`, ...objection.lines])
     return `${node.name} has not been restarted yet.`
   }, Infinity, POLL_MS)
+  return divergence
 }
 
 /** It may come back empty. */

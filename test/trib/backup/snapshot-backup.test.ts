@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { Crc64 } from '../../../src-main/engine/replication/rdb/crc64.ts'
+import { BackupFolder } from '../../../src-main/trib/backup/backup-folder.ts'
 import { filesToRestore } from '../../../src-main/trib/backup/files-to-restore.ts'
 import { librariesToRestore } from '../../../src-main/trib/backup/library-file.ts'
 import { librariesInSnapshot, readSnapshot } from '../../../src-main/trib/backup/snapshot-backup.ts'
@@ -69,4 +70,12 @@ it('a snapshot gives keys in batches by database, with the time they had left wh
 it('a snapshot that is damaged is refused by name', async () => {
   save('d.rdb', sealed('REDIS0010\0\x01k\x01v\xff').replace('v', 'w'))
   await expect(Readable.from(readSnapshot(folder, 'd.rdb')).toArray()).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('d.rdb cannot be read: Wrong RDB checksum') })
+})
+
+it('the file of an unfinished backup outlasts a later attempt only if that has far less', async () => {
+  const attempt = (keyCount: number) => new BackupFolder(folder).write('keys-a.jsonl', Readable.from([Array.from({ length: keyCount }, () => ({ key: 'k', dump: 'v', ttlMs: 0 }))]))
+  for (const keyCount of [10, 9]) await attempt(keyCount)
+  expect(readdirSync(folder)).toEqual(['keys-a.jsonl.part'])
+  await attempt(0)
+  expect(readFileSync(join(folder, 'keys-a.jsonl.part.old'), 'utf8').split('\n')).toHaveLength(10)
 })
