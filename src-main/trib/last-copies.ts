@@ -40,6 +40,7 @@ export async function refuseLastCopies(replica: Member, question: LastCopiesQues
   throw new TribRefusal('NOT_EMPTY', [
     `[ERR] Replica ${replica.node.name} is not in sync with a master, and has ${counted(count, 'key')} more than the masters in the same slots: they may be the only copies.`,
     '      To keep them, send it SAVE, copy its RDB file into an empty folder, and run: slotscope trib restore HOST:PORT FOLDER',
+    '      That leaves keys alone that the masters have. Add --replace if its values are the newer ones.',
     '      Afterwards, or to give them up, let it sync with its master, or restart it without its data.',
   ])
 }

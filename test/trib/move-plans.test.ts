@@ -63,7 +63,7 @@ describe('how slots will go', () => {
 
   it('may be as a whole, and then no key is too big', async () => {
     first.next(/^MEMORY USAGE/, 400_000_000, Infinity)
-    for (const node of [first, second]) {
+    for (const node of cluster.nodes) {
       node.commands.add('cluster|migrateslots')
       node.next(/^TIME/, ['1000', '0'], Infinity)
       node.config.set('aof-use-rdb-preamble', 'yes')

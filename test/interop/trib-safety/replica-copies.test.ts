@@ -55,7 +55,7 @@ for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
 }
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('a primary that has begun another replication history', () => {
-  it('gives no slots away while its replica has even a few keys more', async () => {
+  it('gives no slots away, and keeps its replica, while that has even a few keys more', async () => {
     const { cluster, primary, replica } = await withReplicas('redis-7.4')
     await cutOff(replica)
     await primary.call('del', NAMES[0]!)
@@ -63,6 +63,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a primary that has begun anot
     expectSuccess(await cluster.trib(...shrink))
     await primary.call('debug', 'change-repl-id')
     expect(await cluster.trib(...shrink)).toMatchObject(ONLY_COPIES)
+    expect(await cluster.trib('del-node', cluster.address(1), cluster.ids[3]!)).toMatchObject(ONLY_COPIES)
   })
 })
 
