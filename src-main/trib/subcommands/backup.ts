@@ -176,9 +176,9 @@ async function refuseIncomplete(view: ClusterView): Promise<void> {
   }
 }
 
-/** Since 8.4, SCAN of Redis passes over the keys of slots that a node does not serve. */
+/** Since 8.4, SCAN of Redis passes over the keys of slots that a node does not serve. Without INFO, the version is not known. */
 async function refuseHiddenKeys(view: ClusterView, request: BackupRequest): Promise<void> {
-  const versions = await Promise.all(view.loaded.map(async ({ node }) => (await serverFacts(node)).redisVersion ?? Infinity))
+  const versions = await Promise.all(view.loaded.map(async ({ node }) => (await serverFacts(node)).redisVersion ?? 0))
   const hiding = await findHidingNodes({ ...view, loaded: view.loaded.filter((_, i) => versions[i]! >= 8_004_000) }, request)
   const [finding] = hiddenKeyFindings(hiding)
   if (finding !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] ${finding.sentence}`, '      They cannot be read. Bring them to their owners first: slotscope trib fix'])
