@@ -7,7 +7,7 @@ import { until } from '../../support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import type { TribCluster } from '../trib-cluster.ts'
 import { fill, leaveRoom, noise, numberIn, withServer } from './import-lab.ts'
-import { namesIn, operationIn, sizesOf, slotsAt, threePrimaries, writeMixed } from './filled-cluster.ts'
+import { namesIn, sizesOf, slotsAt, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess, openSlots } from './move-lab.ts'
 
 const WHAT = 'keys that trib could cost on the side'
@@ -142,7 +142,7 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     await source.call('flushall')
     const { code, stderr } = await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!)
     expect([code, stderr, await sizesOf(replica)]).toEqual([1, expect.stringContaining('may be the only copies'), [300]])
-    expectSuccess(await cluster.trib('rollback', operationIn(stderr)))
+    expect((await cluster.trib('resume')).stdout).toContain('No operation was interrupted')
     expectSuccess(await cluster.trib('failover', cluster.address(3), '--takeover', '--yes'))
     expect([await sizesOf(replica), await slotsAt(replica)]).toEqual([[300], '0-5460'])
   })
