@@ -73,7 +73,9 @@ export class ReplicaWatch {
     const listed = listedReplicas(info)
     // Only a majority marks a node as failed, so a primary that has heard of it is not the one that is cut off.
     const isSilent = this.replicaIds.some((replicaId, i) => states[i] === undefined && !lines.some(({ nodeId, flags }) => nodeId === replicaId && flags.has('fail')))
-    const offsets = [...replicas.flatMap((replica) => this.offsetsOf(replica, own, listed, countsOldLinks)), ...(isSilent ? listed.filter(({ isOnline }) => isOnline).map(({ offset }) => offset) : [])]
+    // Gossip may not have told the primary yet that a replica has gone to another shard.
+    const staying = replicas.filter(({ myself: { primaryId } }) => !lines.some(({ nodeId, flags, slotRanges }) => nodeId === primaryId && !flags.has('myself') && slotRanges.length > 0 && !this.replicaIds.includes(nodeId)))
+    const offsets = [...staying.flatMap((replica) => this.offsetsOf(replica, own, listed, countsOldLinks)), ...(isSilent ? listed.filter(({ isOnline }) => isOnline).map(({ offset }) => offset) : [])]
     return { replicas, offset: own.offset, replicatedOffset: offsets.length === 0 ? Infinity : offsets.reduce((most, offset) => Math.max(most, offset)) }
   }
 
