@@ -49,18 +49,24 @@ export interface TribArguments {
   readonly operands: readonly string[]
   /** Option values by name. A switch has the value ''. */
   readonly options: ReadonlyMap<string, string>
+  /** Options that choose nodes or slots and were given again, which looks as if it added to the first. */
+  readonly replaced?: ReadonlySet<string>
 }
+
+const CHOOSING = ['from', 'to', 'ranges']
 
 /** Accepts both redis-trib's and redis-cli's spellings. A lone `-` is an operand. @throws UsageError */
 export function parseTribArguments(subcommand: SubcommandWords, rest: readonly string[]): TribArguments {
   const known = [...subcommand.options, ...COMMON_OPTIONS]
   const options = new Map<string, string>()
   const operands: string[] = []
+  const replaced = new Set<string>()
   for (let i = 0; i < rest.length; i++) {
     const arg = rest[i]!
     const equals = arg.startsWith('--') ? arg.indexOf('=') : -1
     const spelling = equals === -1 ? arg : arg.slice(0, equals)
     const option = known.find(({ spellings }) => spellings.includes(spelling))
+    if (option !== undefined && CHOOSING.includes(option.name) && options.has(option.name)) replaced.add(option.name)
     if (option === undefined) {
       if (arg.startsWith('-') && arg !== '-' && subcommand.takesForeignWords !== true) throw unknownWord(`Unrecognized option '${spelling}' for trib ${subcommand.name}`, spelling, known.flatMap(({ spellings }) => spellings))
       operands.push(arg)
@@ -68,7 +74,7 @@ export function parseTribArguments(subcommand: SubcommandWords, rest: readonly s
     else if (equals !== -1) setValue(options, option, arg.slice(equals + 1))
     else i = readValues(rest, i, option, spelling, options)
   }
-  return { subcommand, operands, options }
+  return { subcommand, operands, options, replaced }
 }
 
 /** The arguments without those about access, so without secrets. */
@@ -96,8 +102,6 @@ function setSwitch(options: Map<string, string>, { name }: OptionSpec, value: st
 /** The values of a repeated option are joined with newlines. Of any other, the last counts. */
 function setValue(options: Map<string, string>, { name, isRepeated }: OptionSpec, value: string): void {
   const before = options.get(name)
-  // A second one of these looks as if it added to the first.
-  if (['from', 'to', 'ranges'].includes(name) && (before ?? value) !== value) throw new UsageError(`--${name} is given twice. Give it once${name === 'to' ? '' : ', with commas where it takes a list'}`)
   options.set(name, isRepeated === true && before !== undefined ? `${before}\n${value}` : value)
 }
 

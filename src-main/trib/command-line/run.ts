@@ -34,6 +34,7 @@ async function run(argv: readonly string[], console: TribConsole): Promise<numbe
   const session = new TribSession(args, console)
   try {
     warnOfUnusedUsers(session, console)
+    for (const option of args.replaced ?? []) console.problem(console.paint(`[WARNING] --${option} is given more than once. Only the last one counts.`))
     const planFile = args.options.get('plan')
     return await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
   } catch (error) {

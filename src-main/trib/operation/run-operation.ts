@@ -52,7 +52,7 @@ export interface RunRequest extends TribAccess, JournalPlace {
   readonly sentinelAccess?: TribAccess | undefined
   /** True is yes, false is another answer, and undefined means that nobody will answer. */
   readonly askSwitchOver?: (() => Promise<boolean | undefined>) | undefined
-  /** For resume: go on without the keys that the verification found missing. */
+  /** Go on without the keys that the verification found missing, or with an import's source that has other keys by now. */
   readonly acceptsMissingKeys?: boolean | undefined
   /** For a repair: more follow, and the caller verifies them as a whole. */
   readonly isOneOfSeries?: boolean | undefined

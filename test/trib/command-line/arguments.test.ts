@@ -25,10 +25,14 @@ describe('the words after a subcommand', () => {
     expect(optionsOf(...args)).toEqual(options)
   })
 
+  it('names a choice that a later one replaces', () => {
+    const { options, replaced } = parsed('--ranges', '1', '--ranges=2', '--timeout', '1', '--timeout', '2')
+    expect([options.get('ranges'), replaced]).toEqual(['2', new Set(['ranges'])])
+  })
+
   it.each([
     [['--nonsense=1'], "Unrecognized option '--nonsense' for trib try"],
     [['--yes='], "Invalid value '' for --yes: give true, false or no value"],
-    [['--ranges', '1', '--ranges=2'], '--ranges is given twice. Give it once, with commas where it takes a list'],
     [['-x=1'], "Unrecognized option '-x=1' for trib try"],
     [['a', '--replicas'], "Option '--replicas' needs a value"],
     [['--cluster-weight'], "Option '--cluster-weight' needs a value"],
