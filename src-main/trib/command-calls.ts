@@ -3,15 +3,25 @@ import { replyBytes } from '../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
 import type { TribNode } from './trib-node.ts'
 
+/** The fields of INFO commandstats. Undefined if this user may not ask. @throws ConnectFailure */
+export async function commandStatsOf(node: TribNode): Promise<ReadonlyMap<string, string> | undefined> {
+  const reply = await node.send(['INFO', 'commandstats'])
+  // Modules may name their commands in upper case.
+  return reply.type === 'error' ? undefined : parseInfoFields(asciiLower(replyBytes(reply) ?? ''))
+}
+
+/** @param field the value of one command's field, if it has one */
+export function callsIn(field = ''): number {
+  return Number(/^calls=(\d+)/.exec(field)?.[1] ?? 0)
+}
+
 /**
  * How often a server has run a command without an error since its start. Undefined if this user may not ask.
  * @param command in lower case
  * @throws ConnectFailure
  */
 export async function countCalls(node: TribNode, command: string): Promise<number | undefined> {
-  const reply = await node.send(['INFO', 'commandstats'])
-  if (reply.type === 'error') return undefined
-  // Modules may name their commands in upper case.
-  const stats = parseInfoFields(asciiLower(replyBytes(reply) ?? '')).get(`cmdstat_${command}`) ?? ''
-  return Number(/^calls=(\d+)/.exec(stats)?.[1] ?? 0) - Number(/failed_calls=(\d+)/.exec(stats)?.[1] ?? 0)
+  const stats = await commandStatsOf(node)
+  const field = stats?.get(`cmdstat_${command}`) ?? ''
+  return stats && callsIn(field) - Number(/failed_calls=(\d+)/.exec(field)?.[1] ?? 0)
 }

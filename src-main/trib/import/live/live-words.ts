@@ -2,7 +2,7 @@ import type { Bytes } from '../../../engine/bytes.ts'
 import { counted } from '../../transcript/counted.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { durationText } from '../../transcript/lines.ts'
-import { callsIn } from './silent-changes.ts'
+import { callsIn } from '../../command-calls.ts'
 
 /** How many keys are named. */
 const MOST_NAMED = 10
@@ -120,7 +120,7 @@ export function clusterWarnings(stats: ReadonlyMap<string, string>, databases: r
   const used = (names: readonly string[]): string =>
     names
       .flatMap((name) =>
-        callsIn(stats.get(`cmdstat_${name}`)) === '0' ? [] : [name.replace(/[a-z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 32))],
+        callsIn(stats.get(`cmdstat_${name}`)) === 0 ? [] : [name.replace(/[a-z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 32))],
       )
       .join(', ')
   const [several, refused] = [used(SEVERAL_KEYS), used(REFUSED)]

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { callsIn } from '../../command-calls.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { serverFacts } from '../../server-facts.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { infoOf } from './info-of.ts'
-import { callsIn } from './silent-changes.ts'
 
 const QUIET_MS = 2000
 
@@ -12,7 +12,7 @@ const QUIET_MS = 2000
 async function unstoppedScripts(source: TribNode): Promise<number> {
   if (((await serverFacts(source)).redisVersion ?? Infinity) >= 7_000_000) return 0
   const stats = await infoOf(source, 'commandstats')
-  return Number(callsIn(stats.get('cmdstat_eval'))) + Number(callsIn(stats.get('cmdstat_evalsha')))
+  return callsIn(stats.get('cmdstat_eval')) + callsIn(stats.get('cmdstat_evalsha'))
 }
 
 /** Call it before a switch-over. @throws TribRefusal while clients run such scripts; ConnectFailure */

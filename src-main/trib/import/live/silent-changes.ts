@@ -1,5 +1,4 @@
-import { replyBytes } from '../../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../../explorer/cluster-nodes-text.ts'
+import { callsIn, commandStatsOf } from '../../command-calls.ts'
 import type { TribNode } from '../../trib-node.ts'
 
 /**
@@ -16,15 +15,11 @@ export interface SilentCalls {
 
 /** Undefined if this user may not ask. @throws ConnectFailure */
 export async function countSilentCalls(source: TribNode): Promise<SilentCalls | undefined> {
-  const reply = await source.send(['INFO', 'commandstats'])
-  return reply.type === 'error' ? undefined : silentCallsIn(parseInfoFields(replyBytes(reply) ?? ''))
+  const stats = await commandStatsOf(source)
+  return stats && silentCallsIn(stats)
 }
 
 export function silentCallsIn(stats: ReadonlyMap<string, string>): SilentCalls {
   const streams = [...stats].filter(([name]) => ON_STREAMS.test(name)).map(([name, value]) => `${name} ${callsIn(value)}`)
-  return { streams: streams.sort().join(), swaps: callsIn(stats.get('cmdstat_swapdb')) }
-}
-
-export function callsIn(value = ''): string {
-  return /^calls=(\d+)/.exec(value)?.[1] ?? '0'
+  return { streams: streams.sort().join(), swaps: String(callsIn(stats.get('cmdstat_swapdb'))) }
 }

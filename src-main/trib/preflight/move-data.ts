@@ -1,0 +1,75 @@
+import { refuseMissingDatabases } from '../databases.ts'
+import { librariesIfListed, notIn } from '../function-libraries.ts'
+import { countsBySlot } from '../key-sample.ts'
+import { commonDialect } from '../mover/atomic/offered-dialect.ts'
+import { countKeys } from '../mover/slot-commands.ts'
+import { settingOf } from '../node-settings.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+import { refuseEarlyFieldExpiry } from './clocks.ts'
+import type { ComingMove, Finding } from './coming-move.ts'
+import { refuseReplicaWithoutModules } from './module-keys.ts'
+import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
+
+/** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */
+export async function checkTypes({ source, target, slots }: ComingMove): Promise<Finding> {
+  const [isAlike, lacking] = await Promise.all([areAlike(source, target), modulesLacking(source, target)])
+  if (isAlike && (lacking ?? []).length === 0) return {}
+  const counts = countsBySlot(slots, await countKeys(source, slots))
+  const payloads = await payloadsOf(source, counts)
+  const found = counts.size > 0 ? await refuseUnreadable(target, payloads, source.name) : await readabilityAt(target, payloads)
+  if (found === 'readable' && lacking?.length === 0) return {}
+  const obstacle = `${target.name} may not be able to load every key of ${source.name}.`
+  return { obstacle, warning: (lacking ?? []).length === 0 ? undefined : `${target.name} lacks modules that ${source.name} has: ${lacking!.map(keyText).join(', ')}. A key of their types will stop the move.` }
+}
+
+export async function checkFields({ source, target }: ComingMove): Promise<Finding> {
+  return { warning: await refuseEarlyFieldExpiry(source, target) }
+}
+
+export async function checkWayBack({ source, target }: ComingMove): Promise<Finding> {
+  if (await areAlike(source, target)) return {}
+  if (typeof (await readabilityAt(source, await payloadsOf(target, new Map()))) === 'string') return {}
+  return { warning: noWayBackWarning(source, target) }
+}
+
+/** An atomic migration of Redis loads the source's libraries at the target. That replaces those of the same name, or fails if functions clash. */
+export async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promise<Finding> {
+  if (isNewcomer === true) return {}
+  const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
+  if (own === undefined || there === undefined) return (await commonDialect(source, target)) === 'redis' ? { obstacle: 'This user may not list function libraries, and an atomic migration may replace some.' } : {}
+  const different = notIn(own, there)
+  const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
+  return different.length === 0 ? {} : { warning, obstacle: warning }
+}
+
+/** A replica skips a key that it can't load, and stays connected. The next failover would lose it. */
+export async function checkReplicas({ source, target, slots, targetReplicas }: ComingMove): Promise<Finding> {
+  for (const replica of targetReplicas) {
+    await refuseMissingDatabases(source, replica)
+    if ((await isLikeItsPrimary(replica, source)) || (await isLikeItsPrimary(replica, target))) continue
+    const counts = countsBySlot(slots, await countKeys(source, slots))
+    if (counts.size > 0) await refuseUnreadableAtReplica(replica, target, await payloadsOf(source, counts), source.name)
+  }
+  return {}
+}
+
+/** A primary that gives away its last slot becomes a replica of the receiver, and drops its own libraries. */
+export async function checkLastSlot(source: TribNode, moves: readonly ComingMove[]): Promise<Finding> {
+  const leaving = new Set(moves.flatMap(({ slots }) => slots))
+  const owned = slotsOf((await source.view()).myself.slotRanges)
+  if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return {}
+  if ((await settingOf(source, 'cluster-allow-replica-migration')) !== 'no') {
+    await refuseReplicaWithoutModules(source, moves.at(-1)!.target, 'set cluster-allow-replica-migration to no at this node and its replicas')
+  }
+  const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
+  if (own === undefined) return { warning: `This user may not list function libraries. Any that only ${source.name} has are lost with its last slot.` }
+  const only = [...own].filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code)).map(([name]) => name)
+  if (only.length === 0) return {}
+  throw new TribRefusal('TARGET_REFUSES', [
+    `[ERR] Node ${source.name} would lose function libraries with its last slot that none of the receiving nodes has: ${only.map(keyText).join(', ')}.`,
+    '      Load the same code there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
+  ])
+}
