@@ -63,7 +63,7 @@ export const FORCE = own('force', false, 'do not wait for the primary')
 export const TAKEOVER = own('takeover', false, 'do not ask the other primaries either')
 export const MOVE_BIG_KEYS = own('move-big-keys', false, 'move keys that stop their node for longer than a quarter of the node timeout')
 export const ALLOW_EVICTION = own('allow-eviction', false, 'go on although a node that gets keys has to evict others')
-export const ACCEPT_MISSING_KEYS = own('accept-missing-keys', false, 'go on without the keys that the verification found missing')
+export const ACCEPT_MISSING_KEYS = own('accept-missing-keys', false, 'go on without the keys that are missing, also at an import\'s source')
 export const THROTTLE = own('throttle', true, 'at most this many keys a second')
 export const MIGRATION = own('migration', true, 'how slots move: atomic (as a whole), keys (key by key) or auto (default: as a whole if both nodes can)')
 /** Redis's primaries accept no writes for up to 5 s after they have joined (CLUSTER_WRITABLE_DELAY, CLUSTER_MAX_REJOIN_DELAY). */

@@ -11,6 +11,7 @@ import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../
 import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
+import { lackOfDisk } from './takes-writes.ts'
 import { refuseThreadedWrites } from './threaded-writes.ts'
 
 const POLL_MS = 100
@@ -52,15 +53,15 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
 }
 
 /**
- * The same for a replica that is to take over. It must also have all its primary's keys, and room for them. A forced failover is for
- * emergencies, so it gets these as warnings.
+ * The same for a replica that is to take over. It must also have all its primary's keys, room for them, and a disk that works. A forced
+ * failover is for emergencies, so it gets these as warnings.
  * @throws TribRefusal, ConnectFailure
  */
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
   if (mode === 'plain' && primary !== undefined) await refuseThreadedWrites(primary)
-  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfRoom(replica, primary)]
+  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfDisk(replica), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal

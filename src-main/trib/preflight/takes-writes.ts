@@ -3,6 +3,7 @@ import { infoOf } from '../import/live/info-of.ts'
 import { refuseTarget } from '../mover/target-probe.ts'
 import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
+import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /**
@@ -12,6 +13,19 @@ import type { TribNode } from '../trib-node.ts'
 export async function refuseWithoutDisk(target: TribNode): Promise<void> {
   const reply = await target.send(['PING'])
   if (reply.type === 'error' && reply.message.startsWith('MISCONF')) throw refuseTarget(target, reply.message)
+}
+
+/**
+ * The same for a replica that is to take over. Before Redis 7.0 it answers PING until then.
+ * @returns undefined if nothing speaks against it
+ * @throws ConnectFailure
+ */
+export async function lackOfDisk(replica: TribNode): Promise<TribRefusal | undefined> {
+  const [reply, info] = await Promise.all([replica.send(['PING']), infoOf(replica, 'persistence')])
+  const isStoppedByRdb = info.get('rdb_last_bgsave_status') === 'err' && (await settingOf(replica, 'save')) !== '' && (await settingOf(replica, 'stop-writes-on-bgsave-error')) !== 'no'
+  const isStoppedByAof = info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err'
+  if (!isStoppedByRdb && !isStoppedByAof && !(reply.type === 'error' && reply.message.startsWith('MISCONF'))) return undefined
+  return new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} cannot save to its disk. As a master it would refuse writes (MISCONF).`, '      Its log has the cause. Fix that, and send it BGSAVE.'])
 }
 
 interface ReplicaNeed {

@@ -13,7 +13,8 @@ export type Users = ReadonlyMap<Bytes, string>
 const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|alldbs)$/
 
 /**
- * Compares the users of the nodes that join with the cluster's, and those of a replica that takes over with its primary's.
+ * Compares the users of the nodes that join with the cluster's, those of a replica that takes over with its primary's, and those of a
+ * member that gets slots with their source's.
  * @returns warnings
  * @throws ConnectFailure
  */
@@ -22,7 +23,7 @@ export async function preflightUsers({ steps, nodes }: OperationPlan, view: Clus
   const joiningIds = new Set(steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])))
   const newcomers = await connectAll(nodes.filter(({ nodeId }) => joiningIds.has(nodeId) && !members.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
   try {
-    const warnings = await differentUsers(view.loaded[0]!.node, newcomers)
+    const warnings = [...(await differentUsers(view.loaded[0]!.node, newcomers)), ...(await differentAtTargets(steps, members))]
     for (const step of steps) {
       // In place of a primary that is gone, any other shows which users the cluster has.
       const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId) ?? view.loaded.find(({ myself }) => myself.slotRanges.length > 0)?.node] : []
@@ -33,6 +34,13 @@ export async function preflightUsers({ steps, nodes }: OperationPlan, view: Clus
   } finally {
     for (const node of newcomers) node.close()
   }
+}
+
+/** Each target is named once, as a rebalance may have many sources. */
+async function differentAtTargets(steps: OperationPlan['steps'], members: ReadonlyMap<string, TribNode>): Promise<string[]> {
+  const moves = steps.flatMap((step) => (step.do === 'move-slots' && members.has(step.sourceId) && members.has(step.targetId) ? [step] : []))
+  const found = await Promise.all(moves.map(async ({ sourceId, targetId }) => [targetId, await differentUsers(members.get(sourceId)!, [members.get(targetId)!])] as const))
+  return [...new Map(found.filter(([, warnings]) => warnings.length > 0)).values()].flat()
 }
 
 /** A node that has always been a primary never needed to log in at another. */

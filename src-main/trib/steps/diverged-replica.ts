@@ -5,6 +5,11 @@ import { skippedCommands } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
 
+interface SyncCounts {
+  readonly fullCount: number
+  readonly partialCount: number
+}
+
 /**
  * A replica skips commands that it can't run, as an old one does behind an upgraded primary. A restart resets its count of those, and from
  * its RDB file it goes on where it was. It would then pass for a complete copy.
@@ -12,7 +17,7 @@ import { unlessGone } from '../verify/holders.ts'
 export class DivergenceWatch {
   private readonly replica: TribNode
   private readonly context: StepContext
-  private found: { readonly primaryId: string; readonly fullSyncCount: number } | undefined
+  private found: { readonly primaryId: string; readonly syncs: SyncCounts } | undefined
 
   constructor(replica: TribNode, context: StepContext) {
     this.replica = replica
@@ -26,20 +31,24 @@ export class DivergenceWatch {
       const { primaryId } = (await this.replica.view()).myself
       const sentence = primaryId === undefined ? undefined : await skippedCommands(this.replica)
       if (primaryId === undefined || sentence === undefined) return
-      this.found = { primaryId, fullSyncCount: await this.fullSyncsAt(primaryId) }
+      this.found = { primaryId, syncs: await this.syncsAt(primaryId) }
       this.context.onEvent({ kind: 'warning', text: `${sentence} Start it without its RDB and AOF files, so that it syncs in full.` })
     })
   }
 
   /** Call it when the node is back. @throws TribRefusal, ConnectFailure */
   async refuseKeptData(): Promise<void> {
-    if (this.found === undefined || (await this.fullSyncsAt(this.found.primaryId)) > this.found.fullSyncCount) return
-    const text = `Replica ${this.replica.name} had failed to run commands of its master, and came back without a full sync. It may have wrong values.`
+    if (this.found === undefined) return
+    const [before, now] = [this.found.syncs, await this.syncsAt(this.found.primaryId)]
+    // A primary does not say whose syncs it counts. Beside a partial one, the full one may have been another replica's.
+    if (now.fullCount > before.fullCount && now.partialCount === before.partialCount) return
+    const text = `Replica ${this.replica.name} had failed to run commands of its master, and ${now.fullCount > before.fullCount ? 'may have come' : 'came'} back without a full sync. It may have wrong values.`
     this.context.verification?.doubtForGood(text)
     throw new TribRefusal('NOT_SYNCED', [`[ERR] ${text}`, '      Restart it once more without its RDB and AOF files, and resume only then.'])
   }
 
-  private async fullSyncsAt(primaryId: string): Promise<number> {
-    return Number((await infoOf(await this.context.nodes.get(primaryId), 'stats')).get('sync_full') ?? 0)
+  private async syncsAt(primaryId: string): Promise<SyncCounts> {
+    const stats = await infoOf(await this.context.nodes.get(primaryId), 'stats')
+    return { fullCount: Number(stats.get('sync_full') ?? 0), partialCount: Number(stats.get('sync_partial_ok') ?? 0) }
   }
 }

@@ -49,6 +49,8 @@ describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))('a kille
     onTestFinished(() => cluster.stop())
     const [source, target, replica] = [cluster.nodes[0]!, cluster.nodes[1]!, await replicaOf(cluster, 1)]
     await fillSlots(source, [SLOT], KEY_COUNT)
+    // A replica that is still waiting for its first sync would show the copies only after the hand-over.
+    await until('the replica is in sync', () => isSynced(replica), 30_000)
     const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '200')
     await until('copies have arrived', async () => (await keysOfSlots(replica, [SLOT])) > 0)
     child.kill('SIGKILL')

@@ -110,6 +110,14 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     expect(outputs.map(({ stdout }) => /ACL users differ.*: (\w+)\./.exec(stdout)?.[1])).toEqual([undefined, 'app'])
   })
 
+  it('is named if it gets slots and lacks a user of their source', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    const reshard = () => cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-9', '--dry-run')
+    expect((await reshard()).stdout).not.toContain('ACL users')
+    await source.call('acl', 'setuser', 'app', 'on', '>secret', '~*', '+@read')
+    expect((await reshard()).stdout).toContain(`ACL users differ between ${cluster.address(1)} and ${cluster.address(0)}: app.`)
+  })
+
   it('has a link that is down if its primary asks it for a password', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4', 1)
     expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))

@@ -3,12 +3,21 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../support/free-ports.ts'
 import { startNode } from '../../support/redis-nodes.ts'
+import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
 
 const WHAT = 'servers that refuse writes'
+
+async function breakSaving(node: TestNode): Promise<void> {
+  await node.call('config', 'set', 'save', '3600 1')
+  rmSync(join(node.folder, 'dump.rdb'), { force: true })
+  mkdirSync(join(node.folder, 'dump.rdb'))
+  await node.call('bgsave')
+  await until('the save has failed', async () => (await node.text('info', 'persistence')).includes('rdb_last_bgsave_status:err'))
+}
 
 describe.skipIf(isKindMissing('redis-8.8', WHAT))('a target that would refuse what an atomic migration sends', () => {
   it('gets its keys one by one once its replica has synced', async () => {
@@ -22,11 +31,7 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT))('a target that would refuse wh
   it('is refused while it cannot save, and stays up', async () => {
     const { cluster, source, target } = await threePrimaries('redis-8.8')
     await writeMixed(source, namesIn(5000, 300))
-    await target.call('config', 'set', 'save', '3600 1')
-    rmSync(join(target.folder, 'dump.rdb'), { force: true })
-    mkdirSync(join(target.folder, 'dump.rdb'))
-    await target.call('bgsave')
-    await until('the save has failed', async () => (await target.text('info', 'persistence')).includes('rdb_last_bgsave_status:err'))
+    await breakSaving(target)
     const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-4999', '--yes')
     await target.call('config', 'set', 'save', '')
     expect([code, stderr, await sizesOf(source, target)]).toEqual([1, expect.stringContaining('MISCONF'), [300, 0]])
@@ -59,4 +64,15 @@ describe.skipIf((['redis-6.2', 'redis-7.4'] as const).some((kind) => isKindMissi
     const reader = cluster.client()
     expect(await reader.get('counter').finally(() => reader.disconnect())).toBe(await server.text('get', 'counter'))
   })
+})
+
+it.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))('a replica of %s takes over only once it can save', async (kind) => {
+  const { cluster, source } = await threePrimaries(kind, 1, ['--repl-diskless-sync-delay', '0', '--repl-ping-replica-period', '50'])
+  const replica = cluster.nodes[3]!
+  expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+  await breakSaving(replica)
+  expect(await cluster.trib('failover', cluster.address(3), '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('cannot save to its disk') })
+  expect(await source.text('info', 'replication')).toContain('role:master')
+  await replica.call('config', 'set', 'save', '')
+  expectSuccess(await cluster.trib('failover', cluster.address(3), '--yes'))
 })
