@@ -14,8 +14,8 @@ import { expectSuccess } from './move-lab.ts'
 const NAMES = Array.from({ length: 100 }, (_, i) => `{b}${i}`)
 const SLOT = keySlot('b')
 
-async function startAgain({ folder }: TestNode, port: number): Promise<TestNode> {
-  const node = await startNode('redis-7.4', port, CLUSTER_ARGUMENTS, folder)
+async function startAgain({ folder }: TestNode, port: number, more: readonly string[] = []): Promise<TestNode> {
+  const node = await startNode('redis-7.4', port, [...CLUSTER_ARGUMENTS, ...more], folder)
   onTestFinished(() => node.stop())
   return node
 }
@@ -70,16 +70,20 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     expect(await sizesOf(...all)).toEqual([0, 100, 0])
   })
 
-  it.each([['without a user', 'app', 'on >secret'], ['with more rights', 'default', '-flushall']])('stops a restart if it comes back %s', async (_, user, rules) => {
+  it.each([
+    ['without a user', 'app on >secret', [], 'not as they were before its restart: app'],
+    ['with more rights', 'default -flushall', [], 'not as they were before its restart: default'],
+    ['with users that cannot be listed', 'default on', ['--rename-command', 'acl', 'hidden'], 'may no longer list the ACL users'],
+  ])('stops a restart if it comes back %s', async (_, rules, more, said) => {
     const { cluster } = await threePrimaries('redis-7.4', 3)
     for (const i of [0, 1, 2]) expectSuccess(await cluster.trib('add-node', cluster.address(i + 3), cluster.address(0), '--replica', '--master-id', cluster.ids[i]!, '--yes'))
-    for (const node of cluster.nodes) await node.call('acl', 'setuser', user, ...rules.split(' '))
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', ...rules.split(' '))
     const restarting = new ImportProcess(['restart', cluster.address(0), '--yes'], cluster.journalFolder)
     await restarting.says(' now. The next step')
     const first = cluster.nodes.find(({ port }) => restarting.output.includes(`Restart 127.0.0.1:${port} now`))!
     await first.crash()
-    await startAgain(first, first.port)
-    expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining(`not as they were before its restart: ${user}`)])
+    await startAgain(first, first.port, more)
+    expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining(said)])
   })
 
   it('is named if its users cannot be listed when it joins', async () => {

@@ -114,3 +114,16 @@ it.skipIf(isKindMissing('redis-6.2', WHAT))('a node that is removed while a memb
   expectSuccess(await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!))
   expect(await cluster.nodes[3]!.text('cluster', 'myid')).not.toBe(cluster.ids[3])
 })
+
+it.skipIf(isKindMissing('redis-6.2', WHAT))('so does a node whose join is rolled back while a member is away', async () => {
+  const { cluster, source } = await threePrimaries('redis-6.2', 2)
+  expectSuccess(await cluster.trib('add-node', cluster.address(4), cluster.address(0), '--replica', '--master-id', cluster.ids[1]!, '--yes'))
+  for (const node of cluster.nodes) await node.call('config', 'set', 'cluster-node-timeout', 3000)
+  await cluster.nodes[4]!.crash()
+  await until('it is marked as failed', async () => /slave,fail /.test(await source.text('cluster', 'nodes')), 40_000)
+  // The newcomer cannot log in at its primary, so the operation stays unfinished.
+  await cluster.nodes[3]!.call('config', 'set', 'masterauth', 'wrong')
+  expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes')).code).toBe(1)
+  expectSuccess(await cluster.trib('rollback', /^add-node-\S+/m.exec((await cluster.trib('resume')).stdout)![0]))
+  expect(await cluster.nodes[3]!.text('cluster', 'myid')).not.toBe(cluster.ids[3])
+})
