@@ -72,7 +72,7 @@ export class KeyRestorer {
 
   private async restoreAt(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
     if (this.choices.replace === true) await this.choices.overwritten?.save(node, keys.map(({ key }) => key))
-    const replies = await node.sendAll(keys.map((key) => this.commandFor(key)), PATIENT_MS)
+    const replies = await node.sendAll(keys.map((key) => restoreCommand(key, this.choices)), PATIENT_MS)
     const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
     const busyCount = replies.filter((reply) => reply.type === 'error' && reply.message.includes('BUSYKEY')).length
     this.keptCount += busyCount
@@ -81,10 +81,10 @@ export class KeyRestorer {
     const advice = refused.message.startsWith('ASK ') ? 'The slot is open: resume its move or run fix, and then restore again.' : 'Remove the cause first.'
     throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${counted(this.keyCount, 'key')} had been restored by then. ${advice}`])
   }
+}
 
-  private commandFor({ key, dump, ttlMs, endsAtMs }: StoredKey): Bytes[] {
-    // To RESTORE, 0 means no expiry. So a key that expires this very moment gets a millisecond.
-    const leftMs = endsAtMs === undefined || this.choices.renewsTtl === true ? ttlMs : Math.max(1, endsAtMs - Date.now())
-    return ['RESTORE', key, String(Math.min(leftMs, LATEST_END_MS - Date.now())), dump, ...(this.choices.replace === true ? ['REPLACE'] : [])]
-  }
+export function restoreCommand({ key, dump, ttlMs, endsAtMs }: StoredKey, { replace, renewsTtl }: Pick<RestoreChoices, 'replace' | 'renewsTtl'>): Bytes[] {
+  // To RESTORE, 0 means no expiry. So a key that expires this very moment gets a millisecond.
+  const leftMs = endsAtMs === undefined || renewsTtl === true ? ttlMs : Math.max(1, endsAtMs - Date.now())
+  return ['RESTORE', key, String(Math.min(leftMs, LATEST_END_MS - Date.now())), dump, ...(replace === true ? ['REPLACE'] : [])]
 }

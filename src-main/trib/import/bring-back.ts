@@ -126,13 +126,13 @@ export class BringBack {
 
   private async sendFirst(owner: TribNode, ownerId: string, key: Bytes): Promise<RespValue> {
     const { onEvent, settings } = this.context
-    const reply = await sendFirstKey({
+    const { reply, isReached } = await sendFirstKey({
       sender: owner, receiver: this.source, key, isCopied: false, onEvent,
       migrate: (how) => owner.send(this.command(key, how), settings.migrateTimeoutMs * 2),
       advice: 'The imported keys stay in the cluster.',
     })
     refuseFailure(owner, reply)
-    if (replyBytes(reply) !== 'NOKEY') this.reaching.add(ownerId)
+    if (isReached) this.reaching.add(ownerId)
     return reply
   }
 

@@ -269,20 +269,20 @@ class ImportRun {
     return keys.map((key) => first.get(key) ?? replies.shift()!)
   }
 
-  /** Sends one key after the other to each node, until one is seen there. @returns the replies, but for keys that the node had already */
+  /** Sends one key after the other to each node, until one is seen there. @returns the replies, but for keys that are to be sent again */
   private async sendFirstKeys(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number, confirm: () => Promise<void>): Promise<Map<Bytes, RespValue>> {
     const { source, context: { nodes, access: { credentials }, settings, onEvent } } = this
     const replies = new Map<Bytes, RespValue>()
     for (const [i, ownerId] of targets.entries()) {
       if (this.reachedIds.has(ownerId)) continue
       const key = keys[i]!
-      const reply = await sendFirstKey({
-        sender: source, receiver: await nodes.get(ownerId), key, isCopied: this.step.copy, confirm, onEvent,
+      const { reply, isReached } = await sendFirstKey({
+        sender: source, receiver: await nodes.get(ownerId), key, isCopied: this.step.copy, replaces: this.replaces(key), confirm, onEvent,
         migrate: (how) => source.send(migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, ...how, credentials }), settings.migrateTimeoutMs * 2),
         advice: 'Use --live, which copies the keys through this machine.',
       })
-      if (isBusy(reply) || replyBytes(reply) === 'OK') this.reachedIds.add(ownerId)
-      if (!isBusy(reply)) replies.set(key, reply)
+      if (isReached) this.reachedIds.add(ownerId)
+      if (!isReached || !isBusy(reply)) replies.set(key, reply)
     }
     return replies
   }

@@ -11,20 +11,21 @@ for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
   describe.skipIf(isKindMissing(kind, 'keys at both ends of an import'))(`between two servers of ${kind}`, () => {
     let from: TestNode
     let to: TestNode
+    let other: TestNode
     let sender: TribNode
     let receiver: TribNode
 
     beforeAll(async () => {
-      ;[from, to] = (await Promise.all((await freePorts(2)).map((port) => startNode(kind, port, ['--save', ''])))) as [TestNode, TestNode]
+      ;[from, to, other] = (await Promise.all((await freePorts(3)).map((port) => startNode(kind, port, ['--save', ''])))) as [TestNode, TestNode, TestNode]
       ;[sender, receiver] = (await Promise.all([from, to].map(({ port }) => TribNode.connect({ host: '127.0.0.1', port }, {})))) as [TribNode, TribNode]
     })
     afterAll(async () => {
       for (const node of [sender, receiver]) node.close()
-      await Promise.all([from.stop(), to.stop()])
+      await Promise.all([from.stop(), to.stop(), other.stop()])
     })
     beforeEach(async () => {
-      await from.call('acl', 'setuser', 'default', '+@all')
-      await Promise.all([from.call('set', 'key', 'first'), to.call('del', 'key')])
+      for (const node of [from, to]) await node.call('acl', 'setuser', 'default', '+@all')
+      await Promise.all([from.call('set', 'key', 'first'), to.call('del', 'key'), other.call('del', 'key')])
     })
 
     /** @returns the values at the sender and the receiver */
@@ -51,6 +52,24 @@ for (const kind of ['redis-6.2', 'redis-8.8', 'valkey-9'] as const) {
     it.each(['-watch', '-multi', '-del'])('the first key moves for a user with %s', async (rule) => {
       await from.call('acl', 'setuser', 'default', rule)
       expect(await send(false, async () => undefined)).toEqual([null, 'first'])
+    })
+
+    it.each([
+      ['+info', 'the receiver', undefined, true, ['first', 'old', null]],
+      ['-info', 'the receiver', undefined, false, [null, 'first', null]],
+      ['+info', 'another server', undefined, 'refused', ['first', 'old', 'first']],
+      ['-info', 'another server', undefined, 'refused', ['first', 'old', 'first']],
+      ['+info', 'another server', 'theirs', 'refused', ['first', 'old', 'theirs']],
+      ['-info', 'another server', 'theirs', false, [null, 'first', 'theirs']],
+    ])('a key that the receiver has already is no proof of the route (%s, to %s, which has %s)', async (rule, route, theirs, isReached, values) => {
+      await to.call('set', 'key', 'old')
+      await to.call('acl', 'setuser', 'default', rule)
+      if (theirs !== undefined) await other.call('set', 'key', theirs)
+      const target = { host: '127.0.0.1', port: (route === 'the receiver' ? to : other).port }
+      const migrate = (how: object) => sender.send(migrateCommand({ target, keys: ['key'], timeoutMs: 5000, ...how }))
+      const outcome = await sendFirstKey({ sender, receiver, key: 'key', isCopied: false, replaces: true, advice: '', onEvent: () => undefined, migrate })
+        .then((first) => first.isReached, (error: Error) => (error.message.includes('reaches another server') ? 'refused' : error))
+      expect([outcome, await Promise.all([from, to, other].map((node) => node.call('get', 'key')))]).toEqual([isReached, values])
     })
 
     it.runIf(kind === 'redis-8.8')('vector sets are equal if their elements, vectors and attributes are', async () => {

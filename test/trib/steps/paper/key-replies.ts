@@ -20,9 +20,10 @@ export function keyReply(node: PaperNode, [verb = '', ...args]: readonly string[
       return keys.size
     case 'DEBUG':
       return args.slice(1).map((one) => (keys.has(one) ? createHash('sha1').update(keys.get(one)!).digest('hex') : '0'.repeat(40)))
-    // It has ended before anybody looks.
+    // Without REPLACE it is a probe, which has ended before anybody looks.
     case 'RESTORE':
     case 'RESTORE-ASKING':
+      if (!node.isFull && args.includes('REPLACE')) keys.set(key, args[2]!)
       return node.isFull ? new Error(FULL) : 'OK'
     case 'MIGRATE':
       return migrate(node, args, keys)
