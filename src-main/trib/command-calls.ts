@@ -15,6 +15,10 @@ export function callsIn(field = ''): number {
   return Number(/^calls=(\d+)/.exec(field)?.[1] ?? 0)
 }
 
+export function successfulCallsIn(field = ''): number {
+  return callsIn(field) - Number(/failed_calls=(\d+)/.exec(field)?.[1] ?? 0)
+}
+
 /**
  * How often a server has run a command without an error since its start. Undefined if this user may not ask.
  * @param command in lower case
@@ -22,6 +26,5 @@ export function callsIn(field = ''): number {
  */
 export async function countCalls(node: TribNode, command: string): Promise<number | undefined> {
   const stats = await commandStatsOf(node)
-  const field = stats?.get(`cmdstat_${command}`) ?? ''
-  return stats && callsIn(field) - Number(/failed_calls=(\d+)/.exec(field)?.[1] ?? 0)
+  return stats && successfulCallsIn(stats.get(`cmdstat_${command}`))
 }

@@ -20,7 +20,7 @@ export interface OpenSlotEnds {
  */
 export async function sendDoubledOn(keys: readonly Bytes[], { source, target, targetId }: OpenSlotEnds, context: StepContext): Promise<void> {
   if (keys.length === 0) return
-  const targetAddress = await migrationAddress(source, target, targetId)
+  const targetAddress = await migrationAddress(source, target, targetId, context.access.credentials)
   // The callers have saved the values that differ.
   const mover = new KeyMover({ source, target, targetAddress, owner: 'source' }, { ...context, asideFolder: undefined, settings: { ...context.settings, replace: true } })
   await mover.move([...Map.groupBy(keys, keySlot).values()])

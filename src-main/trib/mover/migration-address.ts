@@ -5,10 +5,13 @@ import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
+import { refuseOtherRoute } from './route-probe.ts'
 
 /** MIGRATE takes AUTH since 4.0.7, and AUTH2 with a user name since 6.0. */
 const AUTH_SINCE = 4_000_007
 const AUTH2_SINCE = 6_000_000
+const LOOPBACK = /^(127\.|::1$)/
+const WILDCARD = /^[0.:]+$/
 
 /**
  * The address at which a source reaches a target with MIGRATE: the host as the source knows it, and the port that it will connect to.
@@ -16,19 +19,30 @@ const AUTH2_SINCE = 6_000_000
  * which it is asked.
  * @throws TribRefusal before anything has changed, ConnectFailure
  */
-export async function migrationAddress(source: TribNode, target: TribNode, targetId: string): Promise<NodeAddress> {
+export async function migrationAddress(source: TribNode, target: TribNode, targetId: string, credentials?: Credentials): Promise<NodeAddress> {
   const known = (await source.view()).lines.find(({ nodeId }) => nodeId === targetId)
   if (known === undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} does not know node ${target.name}.`])
   const listed = known.address.host === '' ? target.address : known.address
-  return { host: (await innerHost(target)) ?? listed.host, port: (await portFor(source, target)) ?? listed.port }
+  const { host = listed.host, isCertain } = await innerHost(target)
+  const address = { host, port: (await portFor(source, target)) ?? listed.port }
+  if (!isCertain) await refuseOtherRoute(source, target, address, credentials)
+  return address
 }
 
-/** The host that nodes use among themselves. Valkey 8.1 and later may announce another one to clients. Undefined if there is no other one. */
-async function innerHost(target: TribNode): Promise<string | undefined> {
+/** The host that nodes use among themselves, if it is not the listed one. Valkey 8 and later may list another one for clients, and then never tell this one. */
+async function innerHost(target: TribNode): Promise<{ readonly host?: string | undefined; readonly isCertain: boolean }> {
   const outer = await Promise.all(['cluster-announce-client-ipv4', 'cluster-announce-client-ipv6'].map((name) => settingOf(target, name)))
-  if (outer.every((host) => host === undefined || host === '')) return undefined
-  const [announced, bound] = await Promise.all(['cluster-announce-ip', 'bind'].map((name) => settingOf(target, name)))
-  return [announced, bound?.split(' ')[0]].find((host) => host !== undefined && isIP(host) !== 0)
+  if (outer.every((host) => host === '')) return { isCertain: true }
+  if (outer.every((host) => host === undefined)) return { isCertain: (await serverFacts(target)).release?.startsWith('Valkey') === false }
+  const [announced = '', bound = ''] = await Promise.all(['cluster-announce-ip', 'bind'].map((name) => settingOf(target, name)))
+  return isIP(announced) === 0 ? { host: boundHost(bound), isCertain: false } : { host: announced, isCertain: true }
+}
+
+/** A wildcard would lead the source to its own machine, and so would loopback, unless the target listens nowhere else. */
+function boundHost(bind: string): string | undefined {
+  const hosts = bind.split(' ').map((host) => host.replace(/^-/, ''))
+  const host = hosts.find((one) => !LOOPBACK.test(one)) ?? hosts[0]!
+  return isIP(host) === 0 || WILDCARD.test(host) ? undefined : host
 }
 
 /** Undefined if the servers don't say. Then the listed port is the best guess. */

@@ -2,6 +2,7 @@ import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
+import { refuseThreadedWrites } from '../preflight/threaded-writes.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { AtomicMover } from './atomic/atomic-mover.ts'
@@ -26,6 +27,7 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
     if (outcome === 'moved') return
     if (context.settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${outcome.refusal}`])
     context.onEvent({ kind: 'warning', text: `Moving slots from ${source.name} to ${target.name} key by key, because they cannot be moved as a whole: ${outcome.refusal}` })
+    await refuseThreadedWrites(source)
   } else if (context.settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
   const msetex = await MsetexCalls.at(source)
   await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))

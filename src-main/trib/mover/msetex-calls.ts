@@ -4,6 +4,7 @@ import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
+import { droppedWritesText } from './atomic/dropped-writes.ts'
 
 /** Its keys are of two slots, and its options contradict each other, so no server stores anything. */
 const PROBE = ['MSETEX', '2', '{a}slotscope-probe', '', '{b}slotscope-probe', '', 'NX', 'XX']
@@ -44,20 +45,9 @@ export class MsetexCalls {
     ])
   }
 
-  /** Call it after an atomic migration. @throws TribRefusal if any came since `at` */
-  async refuseLost({ verification }: Pick<OperationContext, 'verification'>): Promise<void> {
-    if (!(await this.haveGrown())) return
-    verification?.doubtForGood(this.lossText)
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${this.lossText}`])
-  }
-
   /** Call it after keys have moved one by one. */
   async doubtUnrouted({ verification }: Pick<OperationContext, 'verification'>): Promise<void> {
-    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true) verification?.doubtForGood(this.lossText)
-  }
-
-  private get lossText(): string {
-    return `Clients sent MSETEX to ${this.source.name} while its slots moved, and it does not pass that command on. Those writes may be lost.`
+    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true) verification?.doubtForGood(droppedWritesText(this.source, 'MSETEX'))
   }
 
   private async haveGrown(): Promise<boolean> {

@@ -100,7 +100,7 @@ export class SlotMover {
     await refuseOldAuthentication(source, context.access.credentials)
     await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
-    const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
+    const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId, context.access.credentials), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
     return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), sourceGuard: await SourceGuard.of(source, context), targetHistory: await formerHistoryOf(target), sourceRun: runId, clockDifferenceMs: differenceMs })
   }
 

@@ -15,7 +15,7 @@ const FETCH_KEYS = 1000
 export async function gatherKeys(slot: number, sourceId: string, targetId: string, context: StepContext): Promise<number> {
   const [node, owner] = await Promise.all([context.nodes.get(sourceId), context.nodes.get(targetId)])
   await refuseMissingDatabases(node, owner)
-  const targetAddress = await migrationAddress(node, owner, targetId)
+  const targetAddress = await migrationAddress(node, owner, targetId, context.access.credentials)
   const [count = 0] = await countKeys(node, [slot])
   const big = await BigValues.at(owner, context.settings)
   for (const source of await inEachDatabase(node)) {

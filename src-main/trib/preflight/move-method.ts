@@ -1,5 +1,6 @@
 import { refuseMissingDatabases } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { DroppedWrites } from '../mover/atomic/dropped-writes.ts'
 import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -45,8 +46,10 @@ export async function checkMsetex({ source, target }: ComingMove, { migration }:
 
 export async function checkThreads({ source }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
   const obstacle = await threadedWritesObstacle(source)
-  if (obstacle !== undefined) await refuseThreadedWrites(source)
-  return migration === 'atomic' ? {} : { obstacle }
+  if (obstacle === undefined) return {}
+  const dropped = await DroppedWrites.watch(source)
+  await refuseThreadedWrites(source)
+  return migration === 'atomic' && (await dropped.seen()) === undefined ? {} : { obstacle }
 }
 
 /** Valkey leaves slots that it is importing out of an AOF without an RDB preamble, if that is rewritten meanwhile. */

@@ -12,7 +12,7 @@ import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
-import { refuseThreadedWrites } from './threaded-writes.ts'
+import { refuseThreadedWrites, unreplicatedWritesWarning } from './threaded-writes.ts'
 
 const POLL_MS = 100
 /** For a full sync that is under way. */
@@ -60,7 +60,11 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
 export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
-  if (mode === 'plain' && primary !== undefined) await refuseThreadedWrites(primary)
+  if (mode === 'plain' && primary !== undefined) {
+    await refuseThreadedWrites(primary)
+    const text = await unreplicatedWritesWarning(primary)
+    if (text !== undefined) onEvent({ kind: 'warning', text })
+  }
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfDisk(replica), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue

@@ -6,7 +6,8 @@ import type { TribNode } from '../trib-node.ts'
 
 /*
  * Redis 8 runs VADD with CAS in a thread, and crashes if that ends while writes are paused: in a planned failover, at the switch-over of a
- * live import, and at the hand-off of an atomic migration. If its key has moved meanwhile, it says OK and drops the element.
+ * live import, and at the hand-off of an atomic migration. If its key has moved meanwhile, it says OK and drops the element. With or
+ * without CAS, it replicates no VADD of an element that is there already.
  */
 
 const WATCH_MS = 1000
@@ -16,7 +17,12 @@ const WAITING = / flags=\w*b\w* .* cmd=vadd /i
 
 /** Why slots must not leave this node by an atomic migration, if so. Counters don't tell whether CAS was given. @throws ConnectFailure */
 export async function threadedWritesObstacle(source: TribNode): Promise<string | undefined> {
-  return (await mayGetThem(source)) ? `Clients have sent VADD to ${source.name}. With CAS, that can crash it during an atomic migration.` : undefined
+  return (await mayGetThem(source)) ? `Clients have sent VADD to ${source.name}. An atomic migration drops those that change an element, and CAS can crash it.` : undefined
+}
+
+/** For a failover. Nothing tells whether a replica has missed any. @throws ConnectFailure */
+export async function unreplicatedWritesWarning(primary: TribNode): Promise<string | undefined> {
+  return (await mayGetThem(primary)) ? `Clients have sent VADD to ${primary.name}. Those that changed an element reach a replica only in a full sync, and are lost in a failover.` : undefined
 }
 
 /**

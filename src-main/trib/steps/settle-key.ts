@@ -30,7 +30,7 @@ export const settleKey: StepSpec<SettleKeyStep> = {
 
 async function overwrite(holder: TribNode, owner: TribNode, key: Bytes, { ownerId, database }: SettleKeyStep, { settings, access, onEvent }: StepContext): Promise<void> {
   await shortenFarExpiries(holder, [key], onEvent)
-  const target = await migrationAddress(holder, owner, ownerId)
+  const target = await migrationAddress(holder, owner, ownerId, access.credentials)
   const reply = await holder.send(migrateCommand({ target, db: database, keys: [key], timeoutMs: settings.migrateTimeoutMs, replace: true, credentials: access.credentials }), PATIENT_MS)
   if (reply.type === 'error') throw commandFailed(holder, 'MIGRATE', reply)
 }

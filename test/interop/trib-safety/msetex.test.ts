@@ -1,13 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
-import { startRelay } from '../../support/tcp-relay.ts'
 import { until } from '../../support/until.ts'
+import type { TribCluster } from '../trib-cluster.ts'
 import { operationIn, sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
-import { fillSlots } from './move-lab.ts'
+import { fillSlots, type RunningMove, startMove } from './move-lab.ts'
 
-/** The key is of slot 3443, which stays at the first node. */
+/** That of the key that is written. It is at the first node. */
+const SLOT = 3443
 const write = (node: TestNode): Promise<unknown> => node.call('msetex', 1, '{user1000}', 'value')
 
 async function whileWriting<T>(node: TestNode, act: () => Promise<T>): Promise<T> {
@@ -15,6 +16,18 @@ async function whileWriting<T>(node: TestNode, act: () => Promise<T>): Promise<T
   const acting = act().finally(() => (isOver = true))
   while (!isOver) await Promise.all([write(node), delay(5)])
   return acting
+}
+
+/** Resolves while the snapshot of the key's slot is being sent, which takes four seconds. */
+async function slowMigration(cluster: TribCluster): Promise<RunningMove> {
+  const source = cluster.nodes[0]!
+  await fillSlots(source, [SLOT], 40)
+  await source.call('config', 'set', 'rdb-key-save-delay', 100_000)
+  const forks = async (): Promise<string> => /total_forks:\d+/.exec(await source.text('info', 'stats'))![0]
+  const before = await forks()
+  const move = await startMove(cluster, String(SLOT))
+  await until('the snapshot has begun', async () => (await forks()) !== before, 30_000)
+  return move
 }
 
 async function filled(kind: 'valkey-9' | 'redis-8.8') {
@@ -56,18 +69,32 @@ describe.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissi
     expect([code, stderr, await slotsAt(source)]).toEqual([1, expect.stringContaining('may not access the key'), '0-5460'])
   })
 
-  it('stops an atomic move during which they begin to', async () => {
+  it('goes on key by key if they begin to during an atomic migration', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
-    let written: Promise<unknown> | undefined
-    for (const [node, other] of [[source, target], [target, source]] as const) {
-      const relay = await startRelay(node.port, 0, '127.0.0.1', (chunk) => void (chunk.includes('SYNCSLOTS') && (written ??= write(source))))
-      onTestFinished(() => relay.close())
-      await node.call('config', 'set', 'cluster-announce-bus-port', node.port + 10_000, 'cluster-announce-port', relay.port)
-      await until('the other knows the new port', async () => (await other.text('cluster', 'nodes')).includes(`:${relay.port}@`), 30_000)
-    }
-    await fillSlots(source, [0], 10)
-    const { code, stderr } = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0', '--yes')
-    expect([await written, code, stderr]).toEqual([1, 1, expect.stringContaining('Those writes may be lost')])
+    const { ended } = await slowMigration(cluster)
+    await write(source)
+    const { stdout } = await ended
+    expect([stdout, await target.call('get', '{user1000}')]).toEqual([expect.stringMatching(/clients send MSETEX.*\[OK\] Verified/s), 'value'])
+  })
+
+  it('stops if the migration has ended before trib could cancel it', async () => {
+    const { cluster, source, target } = await threePrimaries(kind)
+    const { child, ended } = await slowMigration(cluster)
+    child.kill('SIGSTOP')
+    await write(source)
+    await until('the slot has moved', async () => (await slotsAt(target)).includes(String(SLOT)), 30_000).finally(() => child.kill('SIGCONT'))
+    const { code, stderr } = await ended
+    expect([code, stderr]).toEqual([1, expect.stringContaining('Those writes may be lost')])
     expect((await cluster.trib('resume', operationIn(stderr), '--yes')).stdout).toContain('Not fully verified')
   })
+})
+
+it.skipIf(isKindMissing('redis-8.8', 'VADD'))('an element that is changed during an atomic migration keeps its new vector', async () => {
+  const { cluster, source, target } = await threePrimaries('redis-8.8')
+  const add = (x: number): Promise<unknown> => source.call('vadd', '{user1000}', 'values', 2, x, 0, 'element', 'noquant')
+  await add(1)
+  await source.call('config', 'resetstat')
+  const { ended } = await slowMigration(cluster)
+  await add(-1)
+  expect([(await ended).stdout, await target.call('vemb', '{user1000}', 'element')]).toEqual([expect.stringContaining('[OK] Verified'), ['-1', '0']])
 })

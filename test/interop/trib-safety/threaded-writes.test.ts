@@ -36,7 +36,7 @@ describe.skipIf(isKindMissing(KIND, 'VADD with CAS'))('while clients send VADD w
     const failOver = () => cluster.trib('failover', cluster.address(3), '--yes')
     const { code, stderr } = await whileAdding(source, ['cas'], failOver)
     expect([code, stderr]).toEqual([1, expect.stringContaining('Clients send VADD')])
-    expectSuccess(await whileAdding(source, [], failOver))
+    expect(await whileAdding(source, [], failOver)).toMatchObject({ code: 0, stdout: expect.stringContaining('reach a replica only in a full sync') })
   })
 
   it.each([[[]], [['--live']]])('an import %j is refused', async (options) => {

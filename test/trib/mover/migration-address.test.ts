@@ -50,6 +50,9 @@ describe('the host by which a source sends keys', () => {
     ['is the listed one where a server has no other for clients', { bind: '10.0.0.6' }, '127.0.0.1'],
     ['is the listed one where the target does not say where it listens', OTHER, '127.0.0.1'],
     ['is not a star', { ...OTHER, bind: '* -::*' }, '127.0.0.1'],
+    ['is not a wildcard', { ...OTHER, bind: '0.0.0.0 ::' }, '127.0.0.1'],
+    ['is not loopback, where the target listens elsewhere, too', { ...OTHER, bind: '127.0.0.2 -::1 10.0.0.6' }, '10.0.0.6'],
+    ['is loopback, where it listens nowhere else', { ...OTHER, bind: '127.0.0.2' }, '127.0.0.2'],
     ['may be an IPv6 address', { 'cluster-announce-client-ipv6': '2001:db8::5', bind: 'fd00::6' }, 'fd00::6'],
   ])('%s', async (_, target, host) => expect(await find(target)).toEqual({ ...LISTED, host }))
 

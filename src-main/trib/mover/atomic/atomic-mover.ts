@@ -11,11 +11,11 @@ import { ReplicaWatch } from '../../replica-watch.ts'
 import { SAFE_RANGE_COUNT, serverFacts } from '../../server-facts.ts'
 import { rangesText } from '../../transcript/lines.ts'
 import { reachable, unlessGone } from '../../verify/holders.ts'
-import { MsetexCalls } from '../msetex-calls.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
 import { cancelDeadExports } from './dead-exports.ts'
+import { DroppedWrites, droppedWritesText } from './dropped-writes.ts'
 import { ATOMIC_SERVERS } from './offered-dialect.ts'
 
 const POLL_MS = 50
@@ -117,20 +117,22 @@ export class AtomicMover {
    */
   private async migrate(job: Job): Promise<Bytes | undefined> {
     for (;;) {
-      const msetex = await MsetexCalls.at(this.ends.source)
+      const dropped = await DroppedWrites.watch(this.ends.source)
       const begun = await this.begin(job)
       if ('refusal' in begun) return begun.refusal
-      const report = await followMigration(this.server, this.ends, begun.name, this.context)
+      const report = await followMigration(this.server, this.ends, begun.name, this.context, dropped)
       const hasFailedOver = await this.followSource()
       await this.refuseLostWrites(report)
+      const command = await dropped.seen()
       if (report.outcome === 'success') {
-        await msetex.refuseLost(this.context)
+        if (command !== undefined) throw this.lostWrites(droppedWritesText(this.ends.source, command))
         await this.account(job)
         return undefined
       }
       const { source, target } = this.ends
       await cancelDeadExports(source, target, job.slots)
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
+      if (command !== undefined) return `clients send ${command} to ${source.name}, which an atomic migration may drop`
       if (hasFailedOver || wasDisplaced(report)) continue
       return `${source.name} to ${target.name} ${report.outcome === 'failed' ? 'failed' : 'was cancelled'}${report.message === '' ? '' : `: ${report.message}`}`
     }
@@ -140,9 +142,12 @@ export class AtomicMover {
   private async refuseLostWrites(report: MigrationReport): Promise<void> {
     if ((await unlessGone(() => this.server.hasResumedWrites(this.ends, report))) !== true) return
     const { source, target } = this.ends
-    const text = `${target.name} took too long to take over slots ${rangesText(report.ranges)}, and ${source.name} accepted writes to them again. Those writes may be lost.`
+    throw this.lostWrites(`${target.name} took too long to take over slots ${rangesText(report.ranges)}, and ${source.name} accepted writes to them again. Those writes may be lost.`)
+  }
+
+  private lostWrites(text: string): TribRefusal {
     this.context.verification?.doubtForGood(text)
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${text}`])
+    return new TribRefusal('MOVE_FAILED', [`[ERR] ${text}`])
   }
 
   /** Goes on with the replica that has taken the source's place, and waits for one if the source is lost. @returns false if none has */
@@ -175,10 +180,10 @@ export class AtomicMover {
 }
 
 /**
- * Follows a migration to its end. Cancels it when the operation is stopped, or when the server gets nowhere.
+ * Follows a migration to its end. Cancels it when the operation is stopped, when the server gets nowhere, or when it would drop writes.
  * @throws TribRefusal
  */
-export async function followMigration(server: AtomicServer, ends: MigrationEnds, name: Bytes, context: Pick<StepContext, 'onEvent' | 'signal'>): Promise<MigrationReport> {
+export async function followMigration(server: AtomicServer, ends: MigrationEnds, name: Bytes, context: Pick<StepContext, 'onEvent' | 'signal'>, dropped?: DroppedWrites): Promise<MigrationReport> {
   const { source, target } = ends
   let said: MigrationReport | undefined
   let saidAt = performance.now()
@@ -200,7 +205,7 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
     // The source may not have noticed yet that the previous migration was cancelled.
     if (isBusy(report.message) && performance.now() < turnEndsAt) excusedRetries = report.retries
     const isInVain = report.retries - excusedRetries >= MOST_RETRIES || performance.now() - saidAt > STALLED_MS
-    if (!isCancelling && (context.signal?.aborted === true || isInVain)) {
+    if (!isCancelling && (context.signal?.aborted === true || isInVain || (await dropped?.seen()) !== undefined)) {
       isCancelling = await server.cancel(ends, name)
       if (isInVain && isCancelling) return { ...report, outcome: 'failed' }
     }

@@ -1,0 +1,52 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
+import type { Credentials } from '../../explorer/credentials.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { commandStatsOf } from '../command-calls.ts'
+import { slotsOf } from '../plan/slot-ranges.ts'
+import { TribRefusal } from '../refusal.ts'
+import type { TribNode } from '../trib-node.ts'
+import { keySizes } from './key-sizes.ts'
+import { migrateCommand } from './migrate-command.ts'
+import { PATIENT_MS } from './slot-commands.ts'
+
+const DRAWS = 20
+const MOST_BYTES = 1_000_000
+/** A source that reaches itself answers nobody for this long. */
+const TIMEOUT_MS = 1500
+
+/**
+ * Has the source send a copy of a key that the target must refuse, as it neither serves nor imports its slot. Another server would take it,
+ * or the target's count of refused commands would stay as it is. Does nothing if the source has no such key.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function refuseOtherRoute(source: TribNode, target: TribNode, address: NodeAddress, credentials: Credentials | undefined): Promise<void> {
+  const key = await foreignKey(source, target)
+  if (key === undefined) return
+  const before = await restoreStats(target)
+  const reply = await source.send(migrateCommand({ target: address, keys: [key], timeoutMs: TIMEOUT_MS, copy: true, credentials }), PATIENT_MS)
+  const words = reply.type === 'error' ? reply.message : replyBytes(reply)
+  if (!/^(OK|IOERR)|Target instance/.test(words ?? '')) return
+  if (before === undefined ? !/^(OK|IOERR)|BUSYKEY/.test(words!) : (await restoreStats(target)) !== before) return
+  throw new TribRefusal('MOVE_FAILED', [
+    `[ERR] ${source.name} does not reach ${target.name} at ${address.host}:${address.port}. A copy of one key may have gone to another server.`,
+    `      Set cluster-announce-ip at ${target.name} to the address that the other nodes use.`,
+  ])
+}
+
+async function foreignKey(source: TribNode, target: TribNode): Promise<Bytes | undefined> {
+  const [{ myself: own }, { myself: theirs }] = await Promise.all([source.view(), target.view()])
+  const taken = new Set([...slotsOf(theirs.slotRanges), ...theirs.importing.map(({ slot }) => slot)])
+  const slots = new Set(slotsOf(own.slotRanges).filter((slot) => !taken.has(slot)))
+  const drawn = await source.sendAll(Array.from({ length: DRAWS }, () => ['RANDOMKEY']), PATIENT_MS)
+  const keys = drawn.flatMap((reply) => (reply.type === 'bulk' && slots.has(keySlot(reply.bytes)) ? [reply.bytes] : []))
+  const sizes = await keySizes(source, keys)
+  return keys.find((_, i) => sizes[i]! <= MOST_BYTES)
+}
+
+/** Undefined if this user may not ask. */
+async function restoreStats(target: TribNode): Promise<string | undefined> {
+  const stats = await commandStatsOf(target)
+  return stats && (stats.get('cmdstat_restore-asking') ?? '')
+}
