@@ -37,7 +37,11 @@ export async function checkWrites({ source, target }: ComingMove): Promise<Findi
 export async function checkMsetex({ source, target }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
   const calls = await MsetexCalls.at(source)
   if (calls.count === 0) return {}
-  if (calls.count === undefined) return migration === 'atomic' || (await commonDialect(source, target)) === undefined ? {} : { obstacle: `This user may not ask ${source.name} whether clients send MSETEX, which an atomic migration drops.` }
+  if (calls.count === undefined) {
+    if ((await commonDialect(source, target)) === undefined) return {}
+    const fact = `This user may not ask ${source.name} whether clients send MSETEX or VADD, which an atomic migration drops.`
+    return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
+  }
   const obstacle = `Clients have sent MSETEX to ${source.name}, which an atomic migration drops.`
   if (await calls.areRouted()) return { obstacle }
   await calls.refuseRunning()
@@ -74,9 +78,9 @@ export async function checkClocks({ source, target }: ComingMove): Promise<Findi
 }
 
 /** A client may write its first key to another database at any moment. */
-export async function checkDatabases({ source, target }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
+export async function checkDatabases({ source, target }: ComingMove): Promise<Finding> {
   await refuseMissingDatabases(source, target)
-  return migration !== 'atomic' && (await source.hasManyDatabases()) ? { obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.` } : {}
+  return (await source.hasManyDatabases()) ? { obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.` } : {}
 }
 
 /** An older replica does not know the command with which its primary deletes whole slots. It would keep their keys, and could bring them back. */

@@ -181,6 +181,7 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     const cluster = await TribCluster.start('valkey-9', { primaries: 3, extra: ['--cluster-databases', '4'] })
     onTestFinished(() => cluster.stop())
     await writeMixed(cluster.nodes[0]!, namesIn(10, 20))
+    expect(await cluster.trib(...reshard(cluster, 10, '--migration', 'atomic'))).toMatchObject({ code: 1, stderr: expect.stringContaining('has several databases') })
     expect((await cluster.trib(...reshard(cluster, 10))).code).toBe(0)
     expect([await cluster.nodes[0]!.call('cluster', 'getslotmigrations'), await sizesOf(cluster.nodes[1]!)]).toEqual([[], [20]])
   })

@@ -88,6 +88,8 @@ describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMiss
   it('is followed to its end when the source dies and its replica takes over', async () => {
     const slots = slotRun(30, 2)
     const successor = await replicaOf(cluster, 0)
+    // Its first sync would keep the test waiting until the migration has ended.
+    await until('the replica is in sync', async () => (await successor.text('info', 'replication')).includes('master_link_status:up'), 30_000)
     const { ended } = await midway(slots, '--migration', 'atomic')
     await until('the replica has the keys', async () => (await successor.call('dbsize')) === (await source.call('dbsize')))
     // kill -9 would leave the child that sends the snapshot.
@@ -96,5 +98,6 @@ describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMiss
     expectSuccess(await ended)
     await expectServed(target, slots, KEYS_EACH)
     expect(await activeTasks(target)).toEqual([])
+    expect((await tasksOf(target))[0]).toMatchObject({ source: await successor.text('cluster', 'myid') })
   })
 })
