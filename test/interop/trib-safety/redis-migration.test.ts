@@ -88,11 +88,11 @@ describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMiss
   it('is followed to its end when the source dies and its replica takes over', async () => {
     const slots = slotRun(30, 2)
     const successor = await replicaOf(cluster, 0)
-    // Its first sync would keep the test waiting until the migration has ended.
     await until('the replica is in sync', async () => (await successor.text('info', 'replication')).includes('master_link_status:up'), 30_000)
     const { ended } = await midway(slots, '--migration', 'atomic')
     await until('the replica has the keys', async () => (await successor.call('dbsize')) === (await source.call('dbsize')))
-    // kill -9 would leave the child that sends the snapshot.
+    // kill -9 would leave the child that sends the snapshot. A plain shutdown waits for replicas, and a retry completes meanwhile.
+    await source.call('config', 'set', 'shutdown-on-sigterm', 'nosave now')
     await source.stop()
     await successor.call('cluster', 'failover', 'takeover')
     expectSuccess(await ended)
