@@ -6,6 +6,7 @@ import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
 const SCAN_KEYS = 500
+const RECENT_KEYS = 200_000
 
 /**
  * The keys of the selected database, in batches. A key may come twice if clients touch it meanwhile.
@@ -26,6 +27,20 @@ export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]
     yield keys.map((key) => replyBytes(key) ?? '')
   } while (cursor !== '0')
   refuseHidden(node, namedCount, before, await census(node))
+}
+
+/** SCAN names keys again when a table shrinks, and only those near its cursor. So it is enough to remember the last ones. */
+export class RecentKeys {
+  private newer = new Set<Bytes>()
+  private older = new Set<Bytes>()
+
+  /** Those that it has not been shown lately. */
+  unseen(keys: readonly Bytes[]): Bytes[] {
+    if (this.newer.size >= RECENT_KEYS) [this.older, this.newer] = [this.newer, new Set()]
+    const unseen = [...new Set(keys)].filter((key) => !this.newer.has(key) && !this.older.has(key))
+    for (const key of unseen) this.newer.add(key)
+    return unseen
+  }
 }
 
 interface Census {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { scanKeys } from '../../src-main/trib/key-scan.ts'
+import { RecentKeys, scanKeys } from '../../src-main/trib/key-scan.ts'
 import { TribNode } from '../../src-main/trib/trib-node.ts'
 import { PHRASES } from '../support/people-data/people-values.ts'
 import { PaperCluster, type PaperReply } from './operation/paper-cluster.ts'
@@ -59,4 +59,11 @@ describe('all keys of a node', () => {
   it.each<[string, PaperReply]>([['ERR invalid cursor', new Error('ERR invalid cursor')], ['a reply of type array', ['0']], ['a reply of type array', [null, ['a']]]])('are not half of them because the server goes on with %s', async (said, reply) => {
     await expect(scan({}, { 'SCAN 17 COUNT 500': reply })).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7001 replied to SCAN: ${said}`] })
   })
+})
+
+it('a key that SCAN names again is passed over, also after many others', () => {
+  const recent = new RecentKeys()
+  expect(recent.unseen(['a', 'b', 'a'])).toEqual(['a', 'b'])
+  expect(recent.unseen(Array.from({ length: 200_000 }, (_, i) => String(i)))).toHaveLength(200_000)
+  expect(recent.unseen(['b', 'c', '7'])).toEqual(['c'])
 })

@@ -4,7 +4,7 @@ import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
-import { droppedWritesText } from './atomic/dropped-writes.ts'
+import { lostWritesText } from './atomic/unsafe-writes.ts'
 
 /** Its keys are of two slots, and its options contradict each other, so no server stores anything. */
 const PROBE = ['MSETEX', '2', '{a}slotscope-probe', '', '{b}slotscope-probe', '', 'NX', 'XX']
@@ -47,7 +47,7 @@ export class MsetexCalls {
 
   /** Call it after keys have moved one by one. */
   async doubtUnrouted({ verification }: Pick<OperationContext, 'verification'>): Promise<void> {
-    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true) verification?.doubtForGood(droppedWritesText(this.source, 'MSETEX'))
+    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true) verification?.doubtForGood(lostWritesText(this.source, { command: 'MSETEX', isDropped: true }))
   }
 
   private async haveGrown(): Promise<boolean> {

@@ -1,7 +1,7 @@
 import { refuseMissingDatabases } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
-import { DroppedWrites } from '../mover/atomic/dropped-writes.ts'
 import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'
+import { UnsafeWrites } from '../mover/atomic/unsafe-writes.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { MsetexCalls } from '../mover/msetex-calls.ts'
@@ -39,7 +39,7 @@ export async function checkMsetex({ source, target }: ComingMove, { migration }:
   if (calls.count === 0) return {}
   if (calls.count === undefined) {
     if ((await commonDialect(source, target)) === undefined) return {}
-    const fact = `This user may not ask ${source.name} whether clients send MSETEX or VADD, which an atomic migration drops.`
+    const fact = `This user may not ask ${source.name} whether clients send MSETEX or other commands that an atomic migration drops.`
     return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
   }
   const obstacle = `Clients have sent MSETEX to ${source.name}, which an atomic migration drops.`
@@ -50,10 +50,16 @@ export async function checkMsetex({ source, target }: ComingMove, { migration }:
 
 export async function checkThreads({ source }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
   const obstacle = await threadedWritesObstacle(source)
-  if (obstacle === undefined) return {}
-  const dropped = await DroppedWrites.watch(source)
-  await refuseThreadedWrites(source)
-  return migration === 'atomic' && (await dropped.seen()) === undefined ? {} : { obstacle }
+  if (obstacle !== undefined) await refuseThreadedWrites(source)
+  return migration === 'atomic' ? {} : { obstacle }
+}
+
+/** For a source whose slots would otherwise move as a whole. */
+export async function checkUnsafeWrites(source: TribNode, { migration }: MoveSettings): Promise<Finding> {
+  const write = await UnsafeWrites.running(source)
+  if (write === undefined) return {}
+  const fact = `Clients send ${write.command} to ${source.name}, which an atomic migration may drop.`
+  return migration === 'atomic' && !write.isDropped ? { warning: fact } : { obstacle: fact }
 }
 
 /** Valkey leaves slots that it is importing out of an AOF without an RDB preamble, if that is rewritten meanwhile. */

@@ -18,7 +18,7 @@ import { doubtFormerValues, notOverwritten, restoreOverwritten, restoreReplacedL
 import { SlotOwners } from '../import/slot-owners.ts'
 import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
 import { checkSameSource, sourceFacts } from '../import/same-source.ts'
-import { scanKeys } from '../key-scan.ts'
+import { RecentKeys, scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { briefPortions } from '../mover/brief-portions.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
@@ -132,9 +132,11 @@ class ImportRun {
     const keyCount = await this.source.databaseSize()
     this.context.onEvent({ kind: 'note', text: `*** Importing ${keyCount} keys from DB ${this.step.db}` })
     this.context.meter.expect(0, keyCount)
+    // A key that comes again is one that a client has created anew. It must not replace the one that has moved.
+    const recent = new RecentKeys()
     for await (const keys of scanKeys(this.source)) {
       refuseStopped(this.context.signal)
-      for (const brief of await briefPortions(this.source, await bigKeys.without(await this.notCopied(keys)), (key) => key)) {
+      for (const brief of await briefPortions(this.source, await bigKeys.without(await this.notCopied(recent.unseen(keys))), (key) => key)) {
         for (const some of this.context.meter.portions(brief)) await this.importBatch(some)
       }
     }
@@ -221,7 +223,7 @@ class ImportRun {
     refuseStopped(this.context.signal)
     await shortenFarExpiries(this.source, keys, this.context.onEvent)
     const targets = keys.map((key) => this.owners.ownerOf(key))
-    for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.save(await this.context.nodes.get(ownerId), own)
+    for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.saveEach(await this.context.nodes.get(ownerId), own)
     const ownerIds = [...new Set(targets)]
     const guards = await this.guardsOf(ownerIds)
     const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))

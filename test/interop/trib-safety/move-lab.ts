@@ -3,6 +3,7 @@ import { expect } from 'vitest'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { type Finished, slotscope } from '../../support/program.ts'
 import type { TestNode } from '../../support/redis-nodes.ts'
+import { until } from '../../support/until.ts'
 import type { TribCluster } from '../trib-cluster.ts'
 
 /** A reshard that runs while the test does something to it. */
@@ -18,6 +19,18 @@ export function startMove(cluster: TribCluster, ranges: string, ...options: stri
     const ended: Promise<Finished> = slotscope(argv, { env: { XDG_DATA_HOME: cluster.journalFolder }, timeoutMs: 40_000, onOutput: (_, child) => resolve({ ended, child }) })
     ended.then(({ stderr }) => reject(new Error(stderr)), reject)
   })
+}
+
+/** Moves a slot of the first node, and resolves while its snapshot is being sent, which takes four seconds. */
+export async function slowMigration(cluster: TribCluster, slot: number, ...options: string[]): Promise<RunningMove> {
+  const source = cluster.nodes[0]!
+  await fillSlots(source, [slot], 40)
+  await source.call('config', 'set', 'rdb-key-save-delay', Math.round(4_000_000 / Number(await source.call('dbsize'))))
+  const forks = async (): Promise<string> => /total_forks:\d+/.exec(await source.text('info', 'stats'))![0]
+  const before = await forks()
+  const move = await startMove(cluster, String(slot), ...options)
+  await until('the snapshot has begun', async () => (await forks()) !== before, 30_000)
+  return move
 }
 
 /** The one operation that has not ended. */

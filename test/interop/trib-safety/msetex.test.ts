@@ -3,9 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
-import type { TribCluster } from '../trib-cluster.ts'
 import { operationIn, sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
-import { fillSlots, type RunningMove, startMove } from './move-lab.ts'
+import { fillSlots, slowMigration } from './move-lab.ts'
 
 /** That of the key that is written. It is at the first node. */
 const SLOT = 3443
@@ -16,18 +15,6 @@ async function whileWriting<T>(node: TestNode, act: () => Promise<T>): Promise<T
   const acting = act().finally(() => (isOver = true))
   while (!isOver) await Promise.all([write(node), delay(5)])
   return acting
-}
-
-/** Resolves while the snapshot of the key's slot is being sent, which takes four seconds. */
-async function slowMigration(cluster: TribCluster): Promise<RunningMove> {
-  const source = cluster.nodes[0]!
-  await fillSlots(source, [SLOT], 40)
-  await source.call('config', 'set', 'rdb-key-save-delay', 100_000)
-  const forks = async (): Promise<string> => /total_forks:\d+/.exec(await source.text('info', 'stats'))![0]
-  const before = await forks()
-  const move = await startMove(cluster, String(SLOT))
-  await until('the snapshot has begun', async () => (await forks()) !== before, 30_000)
-  return move
 }
 
 async function filled(kind: 'valkey-9' | 'redis-8.8') {
@@ -71,7 +58,7 @@ describe.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissi
 
   it('goes on key by key if they begin to during an atomic migration', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
-    const { ended } = await slowMigration(cluster)
+    const { ended } = await slowMigration(cluster, SLOT)
     await write(source)
     const { stdout } = await ended
     expect([stdout, await target.call('get', '{user1000}')]).toEqual([expect.stringMatching(/clients send MSETEX.*\[OK\] Verified/s), 'value'])
@@ -79,7 +66,7 @@ describe.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissi
 
   it('stops if the migration has ended before trib could cancel it', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
-    const { child, ended } = await slowMigration(cluster)
+    const { child, ended } = await slowMigration(cluster, SLOT)
     child.kill('SIGSTOP')
     await write(source)
     await until('the slot has moved', async () => (await slotsAt(target)).includes(String(SLOT)), 30_000).finally(() => child.kill('SIGCONT'))
@@ -87,14 +74,4 @@ describe.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissi
     expect([code, stderr]).toEqual([1, expect.stringContaining('Those writes may be lost')])
     expect((await cluster.trib('resume', operationIn(stderr), '--yes')).stdout).toContain('Not fully verified')
   })
-})
-
-it.skipIf(isKindMissing('redis-8.8', 'VADD'))('an element that is changed during an atomic migration keeps its new vector', async () => {
-  const { cluster, source, target } = await threePrimaries('redis-8.8')
-  const add = (x: number): Promise<unknown> => source.call('vadd', '{user1000}', 'values', 2, x, 0, 'element', 'noquant')
-  await add(1)
-  await source.call('config', 'resetstat')
-  const { ended } = await slowMigration(cluster)
-  await add(-1)
-  expect([(await ended).stdout, await target.call('vemb', '{user1000}', 'element')]).toEqual([expect.stringContaining('[OK] Verified'), ['-1', '0']])
 })

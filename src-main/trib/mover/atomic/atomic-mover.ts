@@ -15,8 +15,8 @@ import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
 import { cancelDeadExports } from './dead-exports.ts'
-import { DroppedWrites, droppedWritesText } from './dropped-writes.ts'
 import { ATOMIC_SERVERS } from './offered-dialect.ts'
+import { lostWritesText, UnsafeWrites, type UnsafeWrite } from './unsafe-writes.ts'
 
 const POLL_MS = 50
 /**
@@ -117,25 +117,31 @@ export class AtomicMover {
    */
   private async migrate(job: Job): Promise<Bytes | undefined> {
     for (;;) {
-      const dropped = await DroppedWrites.watch(this.ends.source)
+      const writes = await UnsafeWrites.watch(this.ends.source)
       const begun = await this.begin(job)
       if ('refusal' in begun) return begun.refusal
-      const report = await followMigration(this.server, this.ends, begun.name, this.context, dropped)
+      const report = await followMigration(this.server, this.ends, begun.name, this.context, async () => this.forbids(await writes.seen()))
       const hasFailedOver = await this.followSource()
       await this.refuseLostWrites(report)
-      const command = await dropped.seen()
+      const unsafe = await writes.seen()
       if (report.outcome === 'success') {
-        if (command !== undefined) throw this.lostWrites(droppedWritesText(this.ends.source, command))
+        if (unsafe?.isDropped === true) throw this.lostWrites(lostWritesText(this.ends.source, unsafe))
+        if (unsafe !== undefined) this.context.verification?.doubtForGood(lostWritesText(this.ends.source, unsafe))
         await this.account(job)
         return undefined
       }
       const { source, target } = this.ends
       await cancelDeadExports(source, target, job.slots)
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
-      if (command !== undefined) return `clients send ${command} to ${source.name}, which an atomic migration may drop`
+      if (unsafe !== undefined && this.forbids(unsafe)) return `clients send ${unsafe.command} to ${source.name}, which an atomic migration may drop`
       if (hasFailedOver || wasDisplaced(report)) continue
       return `${source.name} to ${target.name} ${report.outcome === 'failed' ? 'failed' : 'was cancelled'}${report.message === '' ? '' : `: ${report.message}`}`
     }
+  }
+
+  /** A user who asks for an atomic migration has been warned of the commands that are only not proven. */
+  private forbids(write: UnsafeWrite | undefined): boolean {
+    return write !== undefined && (write.isDropped || this.context.settings.migration !== 'atomic')
   }
 
   /** No count shows such a loss: the snapshot has neither the new keys nor any values. */
@@ -183,7 +189,7 @@ export class AtomicMover {
  * Follows a migration to its end. Cancels it when the operation is stopped, when the server gets nowhere, or when it would drop writes.
  * @throws TribRefusal
  */
-export async function followMigration(server: AtomicServer, ends: MigrationEnds, name: Bytes, context: Pick<StepContext, 'onEvent' | 'signal'>, dropped?: DroppedWrites): Promise<MigrationReport> {
+export async function followMigration(server: AtomicServer, ends: MigrationEnds, name: Bytes, context: Pick<StepContext, 'onEvent' | 'signal'>, wouldDropWrites?: () => Promise<boolean>): Promise<MigrationReport> {
   const { source, target } = ends
   let said: MigrationReport | undefined
   let saidAt = performance.now()
@@ -205,7 +211,7 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
     // The source may not have noticed yet that the previous migration was cancelled.
     if (isBusy(report.message) && performance.now() < turnEndsAt) excusedRetries = report.retries
     const isInVain = report.retries - excusedRetries >= MOST_RETRIES || performance.now() - saidAt > STALLED_MS
-    if (!isCancelling && (context.signal?.aborted === true || isInVain || (await dropped?.seen()) !== undefined)) {
+    if (!isCancelling && (context.signal?.aborted === true || isInVain || (await wouldDropWrites?.()) === true)) {
       isCancelling = await server.cancel(ends, name)
       if (isInVain && isCancelling) return { ...report, outcome: 'failed' }
     }

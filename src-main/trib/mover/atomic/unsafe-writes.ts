@@ -1,0 +1,77 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { asciiUpper } from '../../../engine/ascii.ts'
+import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import { callsIn, commandStatsOf, successfulCallsIn } from '../../command-calls.ts'
+import type { TribNode } from '../../trib-node.ts'
+import { unlessGone } from '../../verify/holders.ts'
+import { DROPPED_COMMANDS, PROVEN_COMMANDS, SCRIPT_COMMANDS } from './proven-commands.ts'
+
+const QUIET_MS = 1000
+
+export interface UnsafeWrite {
+  /** In upper case. */
+  readonly command: string
+  /** Migrations are known to drop it. Otherwise they are only not known to keep it. */
+  readonly isDropped: boolean
+}
+
+/**
+ * Watches a source for writes that an atomic migration may drop. They would be deleted with the source's keys, and no count would show that.
+ * It sees none if this user may not run INFO.
+ */
+export class UnsafeWrites {
+  private readonly source: TribNode
+  /** By command. */
+  private readonly isUnsafe = new Map<string, boolean>()
+  private before: ReadonlyMap<string, number> = new Map()
+
+  private constructor(source: TribNode) {
+    this.source = source
+  }
+
+  /** @throws ConnectFailure */
+  static async watch(source: TribNode): Promise<UnsafeWrites> {
+    const writes = new UnsafeWrites(source)
+    writes.before = await writes.counts()
+    return writes
+  }
+
+  /** One that clients keep sending. Takes a second if they ever have. @throws ConnectFailure */
+  static async running(source: TribNode): Promise<UnsafeWrite | undefined> {
+    const writes = await UnsafeWrites.watch(source)
+    return writes.before.size === 0 ? undefined : delay(QUIET_MS).then(() => writes.seen())
+  }
+
+  /** The worst that clients have sent since the watch began. */
+  async seen(): Promise<UnsafeWrite | undefined> {
+    // CONFIG RESETSTAT may have lowered a count.
+    const names = [...((await unlessGone(() => this.counts())) ?? [])].flatMap(([name, count]) => (count === this.before.get(name) ? [] : [name]))
+    const name = names.find((one) => DROPPED_COMMANDS.has(one)) ?? names[0]
+    return name === undefined ? undefined : { command: asciiUpper(name), isDropped: DROPPED_COMMANDS.has(name) }
+  }
+
+  private async counts(): Promise<Map<string, number>> {
+    const fields = [...((await commandStatsOf(this.source)) ?? [])].filter(([field]) => field.startsWith('cmdstat_'))
+    const counts = fields.map(([field, value]) => [field.slice('cmdstat_'.length), value] as const).filter(([name]) => !PROVEN_COMMANDS.has(name))
+    await this.classify(counts.map(([name]) => name).filter((name) => !this.isUnsafe.has(name)))
+    // A script may write before it fails.
+    return new Map(counts.map(([name, value]) => [name, SCRIPT_COMMANDS.has(name) ? callsIn(value) : successfulCallsIn(value)] as const).filter(([name, count]) => count > 0 && this.isUnsafe.get(name) === true))
+  }
+
+  private async classify(names: readonly string[]): Promise<void> {
+    if (names.length === 0) return
+    const infos = replyItems(await this.source.send(['COMMAND', 'INFO', ...names]))
+    for (const [i, name] of names.entries()) this.isUnsafe.set(name, DROPPED_COMMANDS.has(name) || SCRIPT_COMMANDS.has(name) || writesKeys(infos?.[i]))
+  }
+}
+
+export function lostWritesText(source: TribNode, { command, isDropped }: UnsafeWrite): string {
+  return `Clients sent ${command} to ${source.name} while its slots moved, and it ${isDropped ? 'does' : 'may'} not pass that command on. Those writes may be lost.`
+}
+
+/** @param info of COMMAND INFO */
+function writesKeys(info: RespValue | undefined): boolean {
+  const [, , flagList, firstKey] = replyItems(info) ?? []
+  const flags = new Set(replyItems(flagList)?.map(replyBytes))
+  return flags.has('write') && (flags.has('module') || flags.has('movablekeys') || (firstKey?.type === 'integer' && firstKey.value > 0n))
+}
