@@ -108,6 +108,7 @@ const WARNINGS: readonly Rule[] = [
   [/^Node (\S+) has (.+) left under maxmemory, and would get about (.+?B)\. It will evict keys \((\S+)\)\.$/, (node, free, size, policy) => `${node} 距 maxmemory 还剩 ${free}，却将收到约 ${size}。它会淘汰键（${policy}）。`],
   [/^Not every key of (\S+) could be checked in time\..*$/, (node) => `未能及时检查 ${node} 的所有键。大键会在迁移其所在的槽之前被发现。`],
   [/^Node (\S+) was not told about (\d+) moved slots, and will learn of them by gossip: (.+)$/, (node, count, why) => `未能告知 ${node} 有 ${count} 个槽已迁移，它会通过 gossip 得知：${why}`],
+  [/^Moving slots from (\S+) to (\S+) key by key, because .*: clients send (\S+) to .*$/s, (from, to, command) => `从 ${from} 到 ${to} 的槽改为逐键迁移，因为客户端正在发送 ${command}，而原子迁移可能会丢弃它的写入。`],
   [/^Moving slots from (\S+) to (\S+) key by key, because they cannot be moved as a whole: (.+)$/s, (from, to, why) => `从 ${from} 到 ${to} 的槽改为逐键迁移，因为无法整体迁移：${why}`],
   [/^(\S+) has not waited for its master\..*$/, (node) => `${node} 没有等待它的主节点。它尚未收到的写入已经丢失，其中修改了值的写入无法通过计数发现。`],
   [/^The cluster has other values than before the import for (\d+) keys?\..*$/, (count) => `集群中有 ${count} 个键的值与导入前不同。它们可能是客户端写入的，因此予以保留。`],

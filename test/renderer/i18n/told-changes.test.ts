@@ -58,4 +58,14 @@ describe('changes of a cluster in Chinese', () => {
     'Stopped at a safe point: no slot is open.',
     'there is no such plan any more: plan again',
   ])('has words for a refusal: %s', (text) => expect(toldZh(text).replaceAll(/Valkey|Redis|reshard-1/g, '')).toMatch(/^[^a-z]*$/))
+
+  it.each([
+    'Replica 10.0.0.1:7001 cannot save to its disk. As a master it would refuse writes (MISCONF).       Its log has the cause.',
+    'Clients send EVAL to 10.0.0.1:7001, which an atomic migration may drop.',
+    'Clients sent EVAL to 10.0.0.1:7001 while its slots moved, and it may not pass that command on. Those writes may be lost.',
+    'Clients have sent VADD to 10.0.0.1:7001. An atomic migration drops those that change an element, and CAS can crash it.',
+    'Clients have sent VADD to 10.0.0.1:7001. Those that changed an element reach a replica only in a full sync, and are lost in a failover.',
+    'Moving slots from 10.0.0.1:7001 to 10.0.0.1:7002 key by key, because they cannot be moved as a whole: clients send EVAL to 10.0.0.1:7001, which an atomic migration may drop',
+    '10.0.0.1:7001 does not reach 10.0.0.1:7002 at 10.0.0.2:7002. A copy of one key may have gone to another server.       Set cluster-announce-ip.',
+  ])('has words for what puts writes at risk: %s', (text) => expect(toldZh(text).replace('cluster-announce-ip', '')).toMatch(/^[^a-z]*10\.0\.0\.1:7001[^a-z]*$/))
 })

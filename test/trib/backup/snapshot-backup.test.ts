@@ -52,6 +52,7 @@ it.each([true, false])('a copy of a folder of trib leaves out what earlier backu
   if (hasCounts) save('key-counts.json', JSON.stringify({ [a!]: 0, [b!]: 0 }))
   const files = filesToRestore({ folder }, (event) => events.push(event))
   expect([files.map(({ name }) => name), events.length, (await librariesToRestore(folder, files, () => undefined)).size]).toEqual([[a, b], 2, hasCounts ? 0 : 1])
+  expect(filesToRestore({ folder, isPartial: true }, () => undefined).map(({ name }) => name)).toEqual([a, b])
 })
 
 it('RDB files that are not read are named', () => {
