@@ -23,12 +23,10 @@ function send(client: Redis, i: number, line: string): Promise<unknown> {
   return client.call(name!, ...args.map((arg) => (arg === 'PAYLOAD' ? PAYLOAD : arg)))
 }
 
-/** Digests leave out when a key or a field expires, a stream's groups, and an array's cursor. */
+/** Digests leave out when a key expires, and a stream's groups. */
 async function stateOf(node: TestNode, i: number): Promise<string> {
   const state = await Promise.all([keyOf(i), `${keyOf(i)}2`].map(async (key) => {
-    const type = await node.text('type', key)
-    const question = { stream: ['xinfo', 'stream', key, 'full'], array: ['arnext', key], hash: ['hpexpiretime', key, 'fields', 1, 'a'] }[type]
-    const more = question && (await node.call(...question))
+    const more = (await node.text('type', key)) === 'stream' ? await node.call('xinfo', 'stream', key, 'full') : null
     return [await node.call('debug', 'digest-value', key), await node.call('pexpiretime', key), more]
   }))
   // Consumers are seen at each node's own time.
@@ -40,18 +38,16 @@ it('every proven command has a case', () => {
 })
 
 describe.each(KINDS)('an atomic migration of %s', (kind) => {
-  it('passes on every proven command that the server has, alone and in a transaction', async () => {
+  it('passes on every proven command, alone and in a transaction', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
     const client = new Redis({ port: source.port })
     onTestFinished(() => client.disconnect())
-    const infos = (await source.call('command', 'info', ...WRITE_CASES.map(({ write }) => nameOf(write)))) as unknown[]
-    const known = WRITE_CASES.filter((_, i) => infos[i] !== null)
-    const cases = [...known, ...known]
+    const cases = [...WRITE_CASES, ...WRITE_CASES]
     const states = (node: TestNode): Promise<string[]> => Promise.all(cases.map((_, i) => stateOf(node, i)))
     for (const [i, { setup }] of cases.entries()) for (const line of setup) await send(client, i, line)
     const before = await states(source)
     const { ended } = await slowMigration(cluster, SLOT, '--migration', 'atomic')
-    await Promise.all([...cases.flatMap(({ write }, i) => [i === known.length && client.call('multi'), send(client, i, write)]), client.call('exec')])
+    await Promise.all([...cases.flatMap(({ write }, i) => [i === WRITE_CASES.length && client.call('multi'), send(client, i, write)]), client.call('exec')])
     const written = await states(source)
     const { code, stdout } = await ended
     const moved = await states(target)
@@ -86,6 +82,16 @@ describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'
     const planning = plan().finally(() => (isOver = true))
     while (!isOver) await Promise.all([count(source), delay(20)])
     expect([await planning, await plan()]).toEqual([expect.stringContaining('Clients send EVAL'), expect.stringContaining('"way":"atomic"')])
+  })
+})
+
+describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'))('a field of a hash at %s', (kind) => {
+  it.each([['hpersist', '{user1000}', 'fields', '1', 'field'], ['hsetnx', '{user1000}', 'other', 'value']])('is moved key by key if it has an expiry, and gets %s during an atomic migration', async (...write) => {
+    const { cluster, source, target } = await threePrimaries(kind)
+    await source.call('hsetex', '{user1000}', 'ex', 9000, 'fields', 1, 'field', 'value')
+    const { ended } = await slowMigration(cluster, SLOT)
+    await source.call(...write)
+    expect([(await ended).stdout, await target.call('hget', '{user1000}', 'field')]).toEqual([expect.stringMatching(/key by key, because.*clients send H.*\[OK\] Verified/s), 'value'])
   })
 })
 

@@ -6,17 +6,13 @@ const WRITES: readonly (readonly [setup: readonly string[], writes: readonly str
   [[], ['restore @ 0 PAYLOAD', 'restore-asking @ 0 PAYLOAD', 'msetnx @ 1 @2 2', 'setnx @ 1', 'pfadd @ a']],
   [['set @ 10'], [
     'copy @ @2', 'del @', 'expire @ 9000', `expireat @ ${LATER_S}`, 'pexpire @ 9000000', `pexpireat @ ${LATER_MS}`, 'rename @ @2', 'renamenx @ @2', 'unlink @',
-    'append @ x', 'decr @', 'decrby @ 2', 'delex @ ifeq 10', 'delifeq @ 10', 'getdel @', 'getex @ ex 9000', 'getset @ 4', 'incr @', 'incrby @ 2', 'incrbyfloat @ 1.5', 'increx @ byint 3',
+    'append @ x', 'decr @', 'decrby @ 2', 'getdel @', 'getex @ ex 9000', 'getset @ 4', 'incr @', 'incrby @ 2', 'incrbyfloat @ 1.5',
     'mset @ 1 @2 2', 'psetex @ 9000000 1', 'set @ 5 ex 9000 get', 'setex @ 9000 1', 'setrange @ 9 x', 'bitfield @ incrby u8 80 1', 'bitop not @2 @', 'setbit @ 100 1',
   ]],
   [['set @ 10 ex 9000'], ['persist @']],
   [['pfadd @ a'], ['pfmerge @2 @']],
   [['geoadd @ 1 1 a'], ['geoadd @ 2 2 b', 'georadius @ 1 1 9 km store @2', 'georadiusbymember @ a 9 km store @2', 'geosearchstore @2 @ frommember a byradius 9 km']],
-  [['hset @ a 1 b 2'], [
-    'hdel @ a', 'hexpire @ 9000 fields 1 a', `hexpireat @ ${LATER_S} fields 1 a`, 'hgetdel @ fields 1 a', 'hgetex @ ex 9000 fields 1 a', 'hincrby @ a 2', 'hincrbyfloat @ a 1.5', 'hmset @ a 7',
-    'hpexpire @ 9000000 fields 1 a', `hpexpireat @ ${LATER_MS} fields 1 a`, 'hset @ a 7', 'hsetex @ ex 9000 fields 1 a 7', 'hsetnx @ c 3',
-  ]],
-  [['hset @ a 1 b 2', 'hexpire @ 9000 fields 1 a'], ['hpersist @ fields 1 a']],
+  [['hset @ a 1 b 2'], ['hdel @ a', 'hincrby @ a 2', 'hincrbyfloat @ a 1.5', 'hmset @ a 7', 'hset @ a 7', 'hsetnx @ c 3']],
   [['rpush @ 3 1 2 4'], [
     'blmove @ @2 left left 1', 'blmpop 1 1 @ left', 'blpop @ 1', 'brpop @ 1', 'brpoplpush @ @2 1', 'linsert @ before 1 x', 'lmove @ @2 left left', 'lmpop 1 @ left count 2', 'lpop @', 'lpush @ x',
     'lpushx @ x', 'lrem @ 0 1', 'lset @ 0 x', 'ltrim @ 1 2', 'rpop @', 'rpoplpush @ @2', 'rpush @ x', 'rpushx @ x', 'sort @ store @2',
@@ -27,11 +23,10 @@ const WRITES: readonly (readonly [setup: readonly string[], writes: readonly str
     'zrem @ a', 'zremrangebylex @ [a [b', 'zremrangebyrank @ 0 0', 'zremrangebyscore @ 0 1', 'zunionstore @2 1 @ weights 2',
   ]],
   [['xadd @ 1-1 a 1', 'xadd @ 2-1 a 1', 'xadd @ 3-1 a 1', 'xgroup create @ g 0', 'xreadgroup group g c count 2 streams @ >'], [
-    'xack @ g 1-1', 'xackdel @ g ids 1 1-1', 'xadd @ * a 1', 'xautoclaim @ g d 0 0', 'xcfgset @ idmp-maxsize 7', 'xclaim @ g d 0 1-1', 'xdel @ 3-1', 'xdelex @ delref ids 1 1-1',
-    'xnack @ g fail ids 1 1-1', 'xreadgroup group g d streams @ >', 'xsetid @ 9-9', 'xtrim @ maxlen 2',
+    'xack @ g 1-1', 'xadd @ * a 1', 'xautoclaim @ g d 0 0', 'xclaim @ g d 0 1-1', 'xdel @ 3-1',
+    'xreadgroup group g d streams @ >', 'xsetid @ 9-9', 'xtrim @ maxlen 2',
     'xgroup create @ h $', 'xgroup createconsumer @ g e', 'xgroup delconsumer @ g c', 'xgroup destroy @ g', 'xgroup setid @ g 0',
   ]],
-  [['arset @ 0 a b c'], ['ardel @ 1', 'ardelrange @ 0 1', 'arinsert @ z', 'armset @ 7 x', 'arring @ 2 z', 'arseek @ 50', 'arset @ 1 x']],
 ]
 
 /** One use of each command that changes its keys. */

@@ -1,19 +1,19 @@
+/** A target lets fields expire by its own clock while it still imports them, and then runs these on other values than the source did. */
+export const HASH_COMMANDS: ReadonlySet<string> = new Set('hdel hincrby hincrbyfloat hmset hset hsetnx'.split(' '))
+
 /**
- * The commands that atomic migrations are tested to pass on, on real servers. Servers drop some others without a word, and new versions
- * bring more, so every other command that writes keys counts as unsafe.
+ * The commands that atomic migrations are tested to pass on, on real servers. Servers drop or change scripts and several commands that
+ * came after Redis 7.0, without a word. So none of the newer ones is here, and every other command that writes keys counts as unsafe.
  */
-export const PROVEN_COMMANDS: ReadonlySet<string> = new Set([
+export const PROVEN_COMMANDS: ReadonlySet<string> = new Set([...HASH_COMMANDS, ...[
   'copy del expire expireat persist pexpire pexpireat rename renamenx restore restore-asking sort unlink',
-  'append decr decrby delex delifeq getdel getex getset incr incrby incrbyfloat increx mset msetnx psetex set setex setnx setrange',
+  'append decr decrby getdel getex getset incr incrby incrbyfloat mset msetnx psetex set setex setnx setrange',
   'bitfield bitop setbit pfadd pfmerge geoadd georadius georadiusbymember geosearchstore',
-  'hdel hexpire hexpireat hgetdel hgetex hincrby hincrbyfloat hmset hpersist hpexpire hpexpireat hset hsetex hsetnx',
   'blmove blmpop blpop brpop brpoplpush linsert lmove lmpop lpop lpush lpushx lrem lset ltrim rpop rpoplpush rpush rpushx',
   'sadd sdiffstore sinterstore smove spop srem sunionstore',
   'bzmpop bzpopmax bzpopmin zadd zdiffstore zincrby zinterstore zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore',
-  'xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xnack xreadgroup xsetid xtrim',
-  'xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|setid',
-  'ardel ardelrange arinsert armset arring arseek arset',
-].flatMap((line) => line.split(' ')))
+  'xack xadd xautoclaim xclaim xdel xreadgroup xsetid xtrim xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|setid',
+].flatMap((line) => line.split(' '))])
 
 /** No migration passes on MSETEX, nor a VADD that changes an element. */
 export const DROPPED_COMMANDS: ReadonlySet<string> = new Set(['msetex', 'vadd'])

@@ -3,8 +3,9 @@ import { asciiUpper } from '../../../engine/ascii.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
 import { callsIn, commandStatsOf, successfulCallsIn } from '../../command-calls.ts'
 import type { TribNode } from '../../trib-node.ts'
+import { readActivity } from '../../verify/activity.ts'
 import { unlessGone } from '../../verify/holders.ts'
-import { DROPPED_COMMANDS, PROVEN_COMMANDS, SCRIPT_COMMANDS } from './proven-commands.ts'
+import { DROPPED_COMMANDS, HASH_COMMANDS, PROVEN_COMMANDS, SCRIPT_COMMANDS } from './proven-commands.ts'
 
 const QUIET_MS = 1000
 
@@ -24,6 +25,7 @@ export class UnsafeWrites {
   /** By command. */
   private readonly isUnsafe = new Map<string, boolean>()
   private before: ReadonlyMap<string, number> = new Map()
+  private hasExpiringFields = false
 
   private constructor(source: TribNode) {
     this.source = source
@@ -33,6 +35,9 @@ export class UnsafeWrites {
   static async watch(source: TribNode): Promise<UnsafeWrites> {
     const writes = new UnsafeWrites(source)
     writes.before = await writes.counts()
+    // Fields that get an expiry after this get it by an unsafe command.
+    writes.hasExpiringFields = ((await readActivity(source))?.volatileHashes ?? 0) > 0
+    if (writes.hasExpiringFields) writes.before = new Map([...(await writes.counts()), ...writes.before])
     return writes
   }
 
@@ -52,10 +57,14 @@ export class UnsafeWrites {
 
   private async counts(): Promise<Map<string, number>> {
     const fields = [...((await commandStatsOf(this.source)) ?? [])].filter(([field]) => field.startsWith('cmdstat_'))
-    const counts = fields.map(([field, value]) => [field.slice('cmdstat_'.length), value] as const).filter(([name]) => !PROVEN_COMMANDS.has(name))
+    const counts = fields.map(([field, value]) => [field.slice('cmdstat_'.length), value] as const).filter(([name]) => !this.isProven(name))
     await this.classify(counts.map(([name]) => name).filter((name) => !this.isUnsafe.has(name)))
     // A script may write before it fails.
     return new Map(counts.map(([name, value]) => [name, SCRIPT_COMMANDS.has(name) ? callsIn(value) : successfulCallsIn(value)] as const).filter(([name, count]) => count > 0 && this.isUnsafe.get(name) === true))
+  }
+
+  private isProven(name: string): boolean {
+    return PROVEN_COMMANDS.has(name) && !(this.hasExpiringFields && HASH_COMMANDS.has(name))
   }
 
   private async classify(names: readonly string[]): Promise<void> {
