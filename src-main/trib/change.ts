@@ -23,6 +23,7 @@ import { refuseForgettingKeys } from './preflight/open-slots.ts'
 import { preflightPlanned } from './preflight/operation.ts'
 import { refuseEndangeredCopies } from './preflight/replica-copies.ts'
 import { fullNodeWarning } from './preflight/room.ts'
+import { restartWarnings } from './preflight/replication-faults.ts'
 import { tooFewReplicasWarnings } from './preflight/takes-writes.ts'
 import { preflightUsers } from './preflight/users.ts'
 import { announceEstimates } from './preview.ts'
@@ -203,7 +204,7 @@ async function preflightMembers(plan: OperationPlan, view: ClusterView, request:
   await refuseEndangeredCopies(plan, view.loaded, true)
   await refuseMovingOntoCopies(plan, view, request)
   await preflightNewPrimaries(plan, view, request)
-  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request)), ...(await tooFewReplicasWarnings(plan, view.loaded))]) request.onEvent({ kind: 'warning', text })
+  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request)), ...(await tooFewReplicasWarnings(plan, view.loaded)), ...(await restartWarnings(plan, view.loaded))]) request.onEvent({ kind: 'warning', text })
 }
 
 async function preflightNewPrimaries({ nodes, steps }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {

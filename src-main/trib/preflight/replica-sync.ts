@@ -10,9 +10,10 @@ import { missedSeconds } from '../replica-age.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
+import { replicationWarnings } from './replication-faults.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
-import { refuseThreadedWrites, unreplicatedWritesWarning } from './threaded-writes.ts'
+import { refuseThreadedWrites } from './threaded-writes.ts'
 
 const POLL_MS = 100
 /** For a full sync that is under way. */
@@ -62,8 +63,7 @@ export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | 
   await refuseUnsyncedReplica(replica, primary, context)
   if (mode === 'plain' && primary !== undefined) {
     await refuseThreadedWrites(primary)
-    const text = await unreplicatedWritesWarning(primary)
-    if (text !== undefined) onEvent({ kind: 'warning', text })
+    for (const text of await replicationWarnings(primary)) onEvent({ kind: 'warning', text })
   }
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfDisk(replica), await lackOfRoom(replica, primary)]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {

@@ -20,11 +20,6 @@ export async function threadedWritesObstacle(source: TribNode): Promise<string |
   return (await mayGetThem(source)) ? `Clients have sent VADD to ${source.name}. An atomic migration drops those that change an element, and CAS can crash it.` : undefined
 }
 
-/** For a failover. Nothing tells whether a replica has missed any. @throws ConnectFailure */
-export async function unreplicatedWritesWarning(primary: TribNode): Promise<string | undefined> {
-  return (await mayGetThem(primary)) ? `Clients have sent VADD to ${primary.name}. Those that changed an element reach a replica only in a full sync, and are lost in a failover.` : undefined
-}
-
 /**
  * Call it before a server is made to pause writes, or to give keys away. A client that is not seen waiting in any look is as unlikely to be waiting then.
  * @throws TribRefusal, ConnectFailure

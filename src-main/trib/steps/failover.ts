@@ -4,6 +4,7 @@ import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { refuseUnfitReplica } from '../preflight/replica-sync.ts'
+import { lateFieldsWarning } from '../preflight/replication-faults.ts'
 import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
@@ -54,6 +55,7 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
   if (primaryId === undefined) return
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
   await refuseUnfitSuccessor(node, primary.status === 'fulfilled' ? primary.value : undefined, mode, context)
+  if (mode === 'plain' && primary.status === 'fulfilled' && (await lateFieldsWarning(primary.value)) !== undefined) context.verification?.doubtForGood(`${node.name} may lack fields of hashes that clients had made permanent.`)
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))

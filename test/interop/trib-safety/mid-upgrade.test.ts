@@ -40,3 +40,11 @@ it.skipIf(isKindMissing('redis-7.4', 'a replica that has skipped a command')).ea
   await until('it stops, or goes on', () => restarting.output.includes('[ERR]') || restarting.output.split(' now. The next step').length > 2, 60_000)
   expect(restarting.output.includes('came back without a full sync')).toBe(keepsFile)
 })
+
+it.each((['redis-7.4', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, 'fields that are made permanent')))('a restart and a failover are in doubt only where replicas may miss HPERSIST: %s', async (kind) => {
+  const { cluster, source } = await threePrimaries(kind, 3, NO_DELAY)
+  for (const i of [0, 1, 2]) expectSuccess(await cluster.trib('add-node', cluster.address(i + 3), cluster.address(0), '--replica', '--master-id', cluster.ids[i]!, '--yes'))
+  await source.call('hpersist', '{b}', 'fields', 1, 'field')
+  const [plan, failover] = [await cluster.trib('restart', cluster.address(0), '--dry-run'), await cluster.trib('failover', cluster.address(3), '--yes')]
+  expect([failover.code, plan.stdout.includes('HPERSIST'), failover.stdout.includes('Not fully verified')]).toEqual([0, kind === 'redis-7.4', kind === 'redis-7.4'])
+})

@@ -61,6 +61,8 @@ describe('changes of a cluster in Chinese', () => {
 
   it.each([
     'Replica 10.0.0.1:7001 cannot save to its disk. As a master it would refuse writes (MISCONF).       Its log has the cause.',
+    'Clients have sent HPERSIST or HGETEX to 10.0.0.1:7001. A replica that was restarting or behind at the former expiry of such a field has lost it.',
+    '10.0.0.1:7001 may lack fields of hashes that clients had made permanent.',
     'Clients send EVAL to 10.0.0.1:7001, which an atomic migration may drop.',
     'Clients sent EVAL to 10.0.0.1:7001 while its slots moved, and it may not pass that command on. Those writes may be lost.',
     'Clients have sent VADD to 10.0.0.1:7001. An atomic migration drops those that change an element, and CAS can crash it.',
