@@ -144,6 +144,8 @@ const WARNINGS: readonly Rule[] = [
   [/^Clients sent (\S+) to (\S+) while its slots moved.*$/, (command, node) => `槽迁移期间客户端向 ${node} 发送了 ${command}，而它未必会转发该命令。这些写入可能已丢失。`],
   [/^Clients send (\S+) to (\S+), which an atomic migration may drop\.$/, (command, node) => `客户端正在向 ${node} 发送 ${command}，而原子迁移可能会丢弃它的写入。`],
   [/^Clients have sent VADD to (\S+)\. An atomic.*$/, (node) => `客户端曾向 ${node} 发送 VADD。原子迁移会丢弃对已有元素的修改，带有 CAS 时还可能导致崩溃。`],
+  [/^(\S+) keeps no (AOF|RDB) file, unlike .*$/, (node, file) => `${node} 不保存 ${file} 文件，而键的来源节点会保存。它重启后可能丢失这些键。`],
+  [/^Only whole keys get their time to live anew\..*$/, '只有整个键会重新获得存活时间。哈希的字段保留原来的过期时刻，可能已经过期。'],
   [/^Clients have sent HPERSIST or HGETEX to (\S+)\. .*$/, (node) => `客户端曾向 ${node} 发送 HPERSIST 或 HGETEX。如果副本在这类字段原定的过期时刻正在重启或存在延迟，它就已丢失该字段。`],
   [/^(\S+) may lack fields of hashes that clients had made permanent\.$/, (node) => `${node} 可能缺少已被客户端取消过期时间的哈希字段。`],
   [/^Clients have sent VADD to (\S+)\. Those that.*$/, (node) => `客户端曾向 ${node} 发送 VADD。对已有元素的修改只有在全量同步时才会到达副本，故障转移时会丢失。`],

@@ -152,9 +152,8 @@ describe.each(KINDS)('keys that arrive without a word: %s', (kind) => {
   it.skipIf(isKindMissing(kind, 'imports that time out')).each([false, true])('are known the next time (copy: %s)', async (copy) => {
     cluster = await TribCluster.start(kind, { primaries: 3 })
     ;[standalone] = (await startNodes(kind, 1, ['--save', ''])) as [TestNode]
-    // One of them is for the node that sleeps: trib waits as long as two would take.
-    const [late, ...others] = Array.from({ length: 100 }, (_, i) => `imp:${i}`).toSorted((a, b) => keySlot(a) - keySlot(b))
-    const names = [late!, ...others.slice(-29)]
+    // All are for the node that sleeps. The first goes alone, and times out.
+    const names = Array.from({ length: 200 }, (_, i) => `imp:${i}`).toSorted((a, b) => keySlot(a) - keySlot(b)).slice(0, 30)
     for (const name of names) await standalone.call('set', name, 'value')
     const sleeper = cluster.nodes[0]!.process.child
     // What it is sent meanwhile waits in its socket, and is done when it wakes up; the source has given up by then.
@@ -170,7 +169,7 @@ describe.each(KINDS)('keys that arrive without a word: %s', (kind) => {
     const [failure] = await Promise.all([importKeysFrom({ ...request, onEvent: () => undefined }).then(() => undefined, (error: unknown) => error), sleepAtMigrate()])
     expect(failure).toBeInstanceOf(TribRefusal)
     expect((failure as TribRefusal).message).toContain('IOERR')
-    await until('the late key is there', async () => (await cluster.nodes[0]!.call('exists', late!)) === 1)
+    await until('the late key is there', async () => (await cluster.nodes[0]!.call('dbsize')) === 30)
     await resumeOperation((failure as TribRefusal).operationId!, { journalFolder, onEvent: () => undefined })
     expect(await cluster.keyTotal()).toBe(30)
     expect(await standalone.call('dbsize')).toBe(copy ? 30 : 0)

@@ -1,4 +1,4 @@
-import { hasRightChecksum } from '../../engine/replication/rdb/payload-facts.ts'
+import { hasRightChecksum, hasExpiringFields } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { BigValues } from '../preflight/big-values.ts'
@@ -30,6 +30,7 @@ export class RestoreSurvey {
   presentCount = 0
   /** Keys that have expired since the backup. */
   endedCount = 0
+  hasExpiringFields = false
   readonly incoming: IncomingKeys
   private readonly big: BigValues
   private readonly replace: boolean
@@ -55,6 +56,7 @@ export class RestoreSurvey {
         if (!databases.has(database)) await refuseMissingDatabase(owners, database)
         databases.add(database)
         const living = livingKeys(keys, choices)
+        survey.hasExpiringFields ||= keys.some(({ dump }) => hasExpiringFields(dump))
         survey.endedCount += keys.length - living.length
         await Promise.all([...owners.group(living)].map(([owner, own]) => survey.look(owner, database, own)))
       }

@@ -73,3 +73,17 @@ export async function checkLastSlot(source: TribNode, moves: readonly ComingMove
     '      Load the same code there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
   ])
 }
+
+/** A new node is easily started without the settings of the others. */
+export async function checkPersistence({ source, target }: ComingMove): Promise<Finding> {
+  const [own, there] = await Promise.all([persistenceOf(source), persistenceOf(target)])
+  if (own === undefined || there === undefined || own === there || own === 'none' || there === 'AOF') return {}
+  return { warning: `${target.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.` }
+}
+
+/** Undefined if the node doesn't tell. */
+async function persistenceOf(node: TribNode): Promise<'AOF' | 'RDB' | 'none' | undefined> {
+  const [appends, savePoints] = await Promise.all([settingOf(node, 'appendonly'), settingOf(node, 'save')])
+  if (appends === undefined || savePoints === undefined) return undefined
+  return appends === 'yes' ? 'AOF' : savePoints === '' ? 'none' : 'RDB'
+}

@@ -75,8 +75,18 @@ export async function usersOf(node: TribNode): Promise<Users | undefined> {
   const lines = replyItems(await node.send(['ACL', 'LIST']))
   return lines && new Map(lines.map((line) => {
     const [, name = '', ...rules] = (replyBytes(line) ?? '').split(' ')
-    // A later rule overrides an earlier one, so only passwords have no order.
     const passwords = rules.filter((rule) => rule.startsWith('#')).sort()
-    return [name, [...passwords, ...rules.filter((rule) => !rule.startsWith('#') && !BY_VERSION.test(rule))].join(' ')]
+    return [name, [...passwords, ...inOrder(rules.filter((rule) => !rule.startsWith('#') && !BY_VERSION.test(rule)))].join(' ')]
   }))
+}
+
+/** A later rule overrides an earlier one. But neighbours that name different commands have no order, and Redis 6.2 lists them in any. */
+function inOrder(rules: readonly string[]): string[] {
+  const commandOf = (rule: string | undefined): string | undefined => /^[+-]([^@|]+)/.exec(rule ?? '')?.[1]
+  const runs: string[][] = []
+  for (const rule of rules) {
+    if (commandOf(rule) !== undefined && commandOf(runs.at(-1)?.[0]) !== undefined) runs.at(-1)!.push(rule)
+    else runs.push([rule])
+  }
+  return runs.flatMap((run) => run.toSorted((a, b) => commandOf(a)!.localeCompare(commandOf(b)!)))
 }

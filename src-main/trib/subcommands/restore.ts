@@ -45,8 +45,9 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
   })
 }
 
-function announce({ keyCount, presentCount, endedCount }: RestoreSurvey, { renewsTtl, replace, isDryRun, onEvent }: RestoreRequest): void {
+function announce({ keyCount, presentCount, endedCount, hasExpiringFields }: RestoreSurvey, { renewsTtl, replace, isDryRun, onEvent }: RestoreRequest): void {
   if (replace === true && presentCount > 0) onEvent({ kind: 'warning', text: `The cluster has ${counted(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.` })
+  if (renewsTtl === true && hasExpiringFields) onEvent({ kind: 'warning', text: 'Only whole keys get their time to live anew. Fields of hashes keep their expiry times, and may have expired.' })
   if (isDryRun !== true) return
   if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount, renewsTtl) })
   onEvent({ kind: 'key-count', keyCount })

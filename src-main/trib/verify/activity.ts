@@ -3,6 +3,9 @@ import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
+/** In a line of INFO keyspace: how many hashes have fields that expire. */
+export const VOLATILE_HASHES = /(?:subexpiry|keys_with_volatile_items)=(\d+)/
+
 /** What a server has counted of things that remove or change keys. */
 export interface Activity {
   readonly expired: number
@@ -94,7 +97,7 @@ export function readingOf(infoText: string, atMs: number): Reading {
     uptimeMs: numbers('uptime_in_seconds') * 1000,
     isPrimary: info.get('role') !== 'slave',
     volatileKeys: sum(databases, /expires=(\d+)/),
-    volatileHashes: sum(databases, /(?:subexpiry|keys_with_volatile_items)=(\d+)/),
+    volatileHashes: sum(databases, VOLATILE_HASHES),
   }
 }
 

@@ -19,6 +19,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'hashes whose fields ex
     await source.call('flushall')
     await source.call('hset', '{b}gone', 'new', 3)
     const { stdout } = await cluster.trib('restore', cluster.address(0), folder, '--replace', '--renew-ttl', '--yes')
+    expect(stdout).toContain('Fields of hashes keep their expiry times')
     expect([await source.call('hget', '{b}gone', 'new'), await source.call('hget', '{b}partly', 'two')]).toEqual(['3', '2'])
     expect(stdout).toMatch(/Left out: 1 key whose fields have all expired.*1 key restored/s)
   })

@@ -114,6 +114,13 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     expect(outputs.map(({ stdout }) => /ACL users differ.*: (\w+)\./.exec(stdout)?.[1])).toEqual([undefined, 'app'])
   })
 
+  it('is not named for the order of rules about different commands', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await source.call('acl', 'setuser', 'app', '+@all', '-config', '+config|get', '-memory')
+    await target.call('acl', 'setuser', 'app', '+@all', '-memory', '-config', '+config|get')
+    expect(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0', '--dry-run')).toMatchObject({ code: 0, stdout: expect.not.stringContaining('ACL users') })
+  })
+
   it('is named if it gets slots and lacks a user of their source', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     const reshard = () => cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-9', '--dry-run')

@@ -66,6 +66,17 @@ describe.skipIf((['redis-6.2', 'redis-7.4'] as const).some((kind) => isKindMissi
   })
 })
 
+it.skipIf(isKindMissing('redis-7.4', WHAT))('a target that persists less than its source is named', async () => {
+  const { cluster, source, target } = await threePrimaries('redis-7.4')
+  const warning = async (): Promise<string | undefined> => /keeps no (\w+) file/.exec((await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0', '--dry-run')).stdout)?.[1]
+  await source.call('config', 'set', 'save', '3600 1')
+  expect(await warning()).toBe('RDB')
+  await target.call('config', 'set', 'save', '60 1')
+  expect(await warning()).toBeUndefined()
+  await source.call('config', 'set', 'appendonly', 'yes')
+  expect(await warning()).toBe('AOF')
+})
+
 it.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))('a replica of %s takes over only once it can save', async (kind) => {
   const { cluster, source } = await threePrimaries(kind, 1, ['--repl-diskless-sync-delay', '0', '--repl-ping-replica-period', '50'])
   const replica = cluster.nodes[3]!

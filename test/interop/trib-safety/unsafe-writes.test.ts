@@ -16,25 +16,19 @@ const KINDS = (['redis-8.6', 'redis-8.8', 'valkey-9.0', 'valkey-9'] as const).fi
 const PAYLOAD = Buffer.from('000176060007e5a632ec6db65d', 'hex')
 
 const keyOf = (i: number): string => `{user1000}case${i}.`
-const nameOf = (write: string): string => write.split(' ', write.startsWith('xgroup') ? 2 : 1).join('|')
 
 function send(client: Redis, i: number, line: string): Promise<unknown> {
   const [name, ...args] = line.replaceAll('@', keyOf(i)).split(' ')
   return client.call(name!, ...args.map((arg) => (arg === 'PAYLOAD' ? PAYLOAD : arg)))
 }
 
-/** Digests leave out when a key expires, and a stream's groups. */
+/** Digests leave out when a key expires. */
 async function stateOf(node: TestNode, i: number): Promise<string> {
-  const state = await Promise.all([keyOf(i), `${keyOf(i)}2`].map(async (key) => {
-    const more = (await node.text('type', key)) === 'stream' ? await node.call('xinfo', 'stream', key, 'full') : null
-    return [await node.call('debug', 'digest-value', key), await node.call('pexpiretime', key), more]
-  }))
-  // Consumers are seen at each node's own time.
-  return JSON.stringify(state).replace(/"(seen|active)-time",-?\d+/g, '')
+  return JSON.stringify(await Promise.all([keyOf(i), `${keyOf(i)}2`].flatMap((key) => [node.call('debug', 'digest-value', key), node.call('pexpiretime', key)])))
 }
 
 it('every proven command has a case', () => {
-  expect(new Set(WRITE_CASES.map(({ write }) => nameOf(write)))).toEqual(PROVEN_COMMANDS)
+  expect(new Set(WRITE_CASES.map(({ write }) => write.split(' ')[0]))).toEqual(PROVEN_COMMANDS)
 })
 
 describe.each(KINDS)('an atomic migration of %s', (kind) => {

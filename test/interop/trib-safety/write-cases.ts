@@ -22,11 +22,6 @@ const WRITES: readonly (readonly [setup: readonly string[], writes: readonly str
     'bzmpop 1 1 @ min', 'bzpopmax @ 1', 'bzpopmin @ 1', 'zadd @ 4 d', 'zdiffstore @2 1 @', 'zincrby @ 1 a', 'zinterstore @2 1 @', 'zmpop 1 @ min', 'zpopmax @', 'zpopmin @', 'zrangestore @2 @ 0 1',
     'zrem @ a', 'zremrangebylex @ [a [b', 'zremrangebyrank @ 0 0', 'zremrangebyscore @ 0 1', 'zunionstore @2 1 @ weights 2',
   ]],
-  [['xadd @ 1-1 a 1', 'xadd @ 2-1 a 1', 'xadd @ 3-1 a 1', 'xgroup create @ g 0', 'xreadgroup group g c count 2 streams @ >'], [
-    'xack @ g 1-1', 'xadd @ * a 1', 'xautoclaim @ g d 0 0', 'xclaim @ g d 0 1-1', 'xdel @ 3-1',
-    'xreadgroup group g d streams @ >', 'xsetid @ 9-9', 'xtrim @ maxlen 2',
-    'xgroup create @ h $', 'xgroup createconsumer @ g e', 'xgroup delconsumer @ g c', 'xgroup destroy @ g', 'xgroup setid @ g 0',
-  ]],
 ]
 
 /** One use of each command that changes its keys. */

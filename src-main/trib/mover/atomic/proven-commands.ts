@@ -2,8 +2,9 @@
 export const HASH_COMMANDS: ReadonlySet<string> = new Set('hdel hincrby hincrbyfloat hmset hset hsetnx'.split(' '))
 
 /**
- * The commands that atomic migrations are tested to pass on, on real servers. Servers drop or change scripts and several commands that
- * came after Redis 7.0, without a word. So none of the newer ones is here, and every other command that writes keys counts as unsafe.
+ * The commands that atomic migrations are tested to pass on, on real servers. Without a word, servers drop or change scripts, and
+ * several commands and options that came after Redis 7.0. So no newer command is here, nor those of streams, whose new options no counter
+ * shows. Every other command that writes keys counts as unsafe.
  */
 export const PROVEN_COMMANDS: ReadonlySet<string> = new Set([...HASH_COMMANDS, ...[
   'copy del expire expireat persist pexpire pexpireat rename renamenx restore restore-asking sort unlink',
@@ -12,7 +13,6 @@ export const PROVEN_COMMANDS: ReadonlySet<string> = new Set([...HASH_COMMANDS, .
   'blmove blmpop blpop brpop brpoplpush linsert lmove lmpop lpop lpush lpushx lrem lset ltrim rpop rpoplpush rpush rpushx',
   'sadd sdiffstore sinterstore smove spop srem sunionstore',
   'bzmpop bzpopmax bzpopmin zadd zdiffstore zincrby zinterstore zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore',
-  'xack xadd xautoclaim xclaim xdel xreadgroup xsetid xtrim xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|setid',
 ].flatMap((line) => line.split(' '))])
 
 /** No migration passes on MSETEX, nor a VADD that changes an element. */

@@ -2,8 +2,9 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { asciiUpper } from '../../../engine/ascii.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
 import { callsIn, commandStatsOf, successfulCallsIn } from '../../command-calls.ts'
+import { infoOf } from '../../import/live/info-of.ts'
 import type { TribNode } from '../../trib-node.ts'
-import { readActivity } from '../../verify/activity.ts'
+import { VOLATILE_HASHES } from '../../verify/activity.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { DROPPED_COMMANDS, HASH_COMMANDS, PROVEN_COMMANDS, SCRIPT_COMMANDS } from './proven-commands.ts'
 
@@ -25,6 +26,7 @@ export class UnsafeWrites {
   /** By command. */
   private readonly isUnsafe = new Map<string, boolean>()
   private before: ReadonlyMap<string, number> = new Map()
+  /** At any look since the watch began. */
   private hasExpiringFields = false
 
   private constructor(source: TribNode) {
@@ -35,29 +37,28 @@ export class UnsafeWrites {
   static async watch(source: TribNode): Promise<UnsafeWrites> {
     const writes = new UnsafeWrites(source)
     writes.before = await writes.counts()
-    // Fields that get an expiry after this get it by an unsafe command.
-    writes.hasExpiringFields = ((await readActivity(source))?.volatileHashes ?? 0) > 0
-    if (writes.hasExpiringFields) writes.before = new Map([...(await writes.counts()), ...writes.before])
     return writes
   }
 
   /** One that clients keep sending. Takes a second if they ever have. @throws ConnectFailure */
   static async running(source: TribNode): Promise<UnsafeWrite | undefined> {
     const writes = await UnsafeWrites.watch(source)
-    return writes.before.size === 0 ? undefined : delay(QUIET_MS).then(() => writes.seen())
+    return [...writes.before.keys()].every((name) => writes.isProven(name)) ? undefined : delay(QUIET_MS).then(() => writes.seen())
   }
 
   /** The worst that clients have sent since the watch began. */
   async seen(): Promise<UnsafeWrite | undefined> {
     // CONFIG RESETSTAT may have lowered a count.
-    const names = [...((await unlessGone(() => this.counts())) ?? [])].flatMap(([name, count]) => (count === this.before.get(name) ? [] : [name]))
+    const names = [...((await unlessGone(() => this.counts())) ?? [])].flatMap(([name, count]) => (count === this.before.get(name) || this.isProven(name) ? [] : [name]))
     const name = names.find((one) => DROPPED_COMMANDS.has(one)) ?? names[0]
     return name === undefined ? undefined : { command: asciiUpper(name), isDropped: DROPPED_COMMANDS.has(name) }
   }
 
   private async counts(): Promise<Map<string, number>> {
-    const fields = [...((await commandStatsOf(this.source)) ?? [])].filter(([field]) => field.startsWith('cmdstat_'))
-    const counts = fields.map(([field, value]) => [field.slice('cmdstat_'.length), value] as const).filter(([name]) => !this.isProven(name))
+    const [stats, keyspace] = await Promise.all([commandStatsOf(this.source), infoOf(this.source, 'keyspace')])
+    this.hasExpiringFields ||= [...keyspace.values()].some((database) => Number(VOLATILE_HASHES.exec(database)?.[1]) > 0)
+    const fields = [...(stats ?? [])].filter(([field]) => field.startsWith('cmdstat_'))
+    const counts = fields.map(([field, value]) => [field.slice('cmdstat_'.length), value] as const).filter(([name]) => !PROVEN_COMMANDS.has(name) || HASH_COMMANDS.has(name))
     await this.classify(counts.map(([name]) => name).filter((name) => !this.isUnsafe.has(name)))
     // A script may write before it fails.
     return new Map(counts.map(([name, value]) => [name, SCRIPT_COMMANDS.has(name) ? callsIn(value) : successfulCallsIn(value)] as const).filter(([name, count]) => count > 0 && this.isUnsafe.get(name) === true))
