@@ -297,6 +297,7 @@ const REFUSALS: readonly Rule[] = [
   [/^Node (\S+) would become a replica of (\S+) and exit: it lacks modules for its keys of type (\S+)\..*$/s, (node, primary, type) => `${node} 将成为 ${primary} 的副本并因此退出：它缺少加载 ${type} 类型的键所需的模块。请先在该节点加载这些模块。`],
   [/^Replica (\S+) cannot load keys from (\S+)\. .*$/s, (node, source) => `副本 ${node} 无法加载来自 ${source} 的键，故障转移时会丢失它们。请先升级它。`],
   [/^Replica (\S+) lacks at least (\d+) key\(s\) of its master.*$/s, (node, count) => `副本 ${node} 虽已连接，却至少缺少主节点的 ${count} 个键。请让它重新全量同步。`],
+  [/^Replica (\S+) lacks entries of stream (.+?), although it is connected\..*$/s, (node, key) => `副本 ${node} 虽已连接，却缺少流 ${key} 的部分条目。请停止发送带 IDMP 的 XADD 的客户端，再让它重新全量同步。`],
   [/^Replica (\S+) cannot save to its disk\..*$/s, (node) => `副本 ${node} 无法写入磁盘。成为主节点后，它会拒绝写入（MISCONF）。原因见它的日志。`],
   [/^Replica (\S+) holds more than its maxmemory of (.+?B)\..*$/s, (node, limit) => `副本 ${node} 的数据已超过它的 maxmemory（${limit}）。成为主节点后，它会淘汰键或拒绝写入。`],
   [/^Node (\S+) cannot load keys of type (\S+) from (.+?): .*$/s, (node, type, source) => `${node} 无法加载来自 ${source} 的 ${type} 类型的键。请升级它，或选择其他目标。`],

@@ -11,6 +11,7 @@ import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../
 import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
 import { replicationWarnings } from './replication-faults.ts'
+import { lackOfEntries } from './stream-entries.ts'
 import { divergenceOf, lackOfRoom } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
 import { refuseThreadedWrites } from './threaded-writes.ts'
@@ -65,7 +66,11 @@ export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | 
     await refuseThreadedWrites(primary)
     for (const text of await replicationWarnings(primary)) onEvent({ kind: 'warning', text })
   }
-  const ask = async (): Promise<(TribRefusal | undefined)[]> => [primary && (await divergenceOf(replica, primary)), primary && (await unknownOpenSlot(replica, primary)), primary && (await clockAhead(replica, primary)), await lackOfDisk(replica), await lackOfRoom(replica, primary)]
+  const ask = async (): Promise<(TribRefusal | undefined)[]> => [
+    ...(primary === undefined ? [] : [await divergenceOf(replica, primary), await lackOfEntries(replica, primary), await unknownOpenSlot(replica, primary), await clockAhead(replica, primary)]),
+    await lackOfDisk(replica),
+    await lackOfRoom(replica, primary),
+  ]
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal

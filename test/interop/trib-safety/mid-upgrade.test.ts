@@ -48,3 +48,21 @@ it.each((['redis-7.4', 'valkey-9'] as const).filter((kind) => !isKindMissing(kin
   const [plan, failover] = [await cluster.trib('restart', cluster.address(0), '--dry-run'), await cluster.trib('failover', cluster.address(3), '--yes')]
   expect([failover.code, plan.stdout.includes('HPERSIST'), failover.stdout.includes('Not fully verified')]).toEqual([0, kind === 'redis-7.4', kind === 'redis-7.4'])
 })
+
+it.skipIf(isKindMissing('redis-8.8', 'idempotent streams'))('a replica that has taken an entry for a duplicate does not take over', async () => {
+  const { cluster, source } = await threePrimaries('redis-8.8', 1, NO_DELAY)
+  const replica = cluster.nodes[3]!
+  expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+  const add = (): Promise<unknown> => source.call('xadd', '{b}', 'idmp', 'producer', 'id', '*', 'field', 'value')
+  await source.call('xadd', '{b}', '*', 'field', 'value')
+  await source.call('xcfgset', '{b}', 'idmp-duration', 1)
+  const failOver = (...more: string[]) => cluster.trib('failover', cluster.address(3), '--yes', ...more)
+  await add()
+  expectSuccess(await failOver('--dry-run'))
+  // It gets both commands at once, within the window of the first.
+  replica.process.child.kill('SIGSTOP')
+  const first = await add()
+  await until('the window has passed', async () => (await add()) !== first, 20_000).finally(() => replica.process.child.kill('SIGCONT'))
+  await source.call('xadd', '{b}', '*', 'field', 'value')
+  expect(await failOver()).toMatchObject({ code: 1, stderr: expect.stringContaining('lacks entries of stream') })
+})

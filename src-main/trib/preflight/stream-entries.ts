@@ -1,0 +1,68 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Bytes } from '../../engine/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { fieldMap } from '../../explorer/key-spec.ts'
+import { countCalls } from '../command-calls.ts'
+import { TribRefusal } from '../refusal.ts'
+import { RESYNC_ADVICE } from '../replica-link.ts'
+import { serverFacts } from '../server-facts.ts'
+import { keyText } from '../transcript/key-text.ts'
+import type { TribNode } from '../trib-node.ts'
+
+/** XADD takes IDMP since 8.6. */
+const IDMP_SINCE = 8_006_000
+const SCAN_KEYS = 1000
+const MOST_SCANS = 200
+const MOST_STREAMS = 1000
+const LOOKS = 3
+const POLL_MS = 100
+/** Of a replica that is further behind, nothing is known. */
+const MOST_LAGGING_ENTRIES = 10_000
+
+/**
+ * A replica that gets an XADD with IDMP late, as after its restart, may take it for a duplicate. It reports no error.
+ * @returns undefined if it has the entries of all such streams that were found
+ * @throws ConnectFailure
+ */
+export async function lackOfEntries(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
+  let keys = await idempotentStreams(primary)
+  for (let look = 0; look < LOOKS && keys.length > 0; look++) {
+    if (look > 0) await delay(POLL_MS)
+    const [, ...infos] = await replica.sendAll([['READONLY'], ...keys.map((key) => ['XINFO', 'STREAM', key]), ['READWRITE']])
+    const areLacking = await Promise.all(keys.map((key, i) => isLacking(infos[i]!, primary, key)))
+    keys = keys.filter((_, i) => areLacking[i])
+  }
+  if (keys.length === 0) return undefined
+  return new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} lacks entries of stream ${keyText(keys[0]!)}, although it is connected.`, `      Stop the clients that send XADD with IDMP. ${RESYNC_ADVICE}`])
+}
+
+/** Whether the primary had added more entries than the replica, up to the replica's last one. @param held the replica's XINFO */
+async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promise<boolean> {
+  const own = await primary.send(['XINFO', 'STREAM', key])
+  const [heldId, ownId] = [held, own].map((info) => replyBytes(fieldMap(info).get('last-generated-id')))
+  if (heldId === undefined || ownId === undefined) return false
+  const later = replyItems(await primary.send(['XRANGE', key, `(${heldId}`, ownId, 'COUNT', String(MOST_LAGGING_ENTRIES)]))?.length ?? MOST_LAGGING_ENTRIES
+  // Entries that the replica has yet to get may have been trimmed already.
+  const isTrimmed = later > 0 && later >= numberIn(own, 'length')
+  return later < MOST_LAGGING_ENTRIES && !isTrimmed && numberIn(own, 'entries-added') - later > numberIn(held, 'entries-added')
+}
+
+/** No counter shows a command's options, so the streams are asked. */
+async function idempotentStreams(node: TribNode): Promise<Bytes[]> {
+  if (((await serverFacts(node)).redisVersion ?? 0) < IDMP_SINCE || (await countCalls(node, 'xadd')) === 0) return []
+  const keys: Bytes[] = []
+  let cursor = '0'
+  let scanCount = 0
+  do {
+    const [next, found] = replyItems(await node.send(['SCAN', cursor, 'COUNT', String(SCAN_KEYS), 'TYPE', 'stream'])) ?? []
+    keys.push(...(replyItems(found) ?? []).flatMap((key) => replyBytes(key) ?? []))
+    cursor = replyBytes(next) ?? '0'
+  } while (cursor !== '0' && ++scanCount < MOST_SCANS && keys.length < MOST_STREAMS)
+  const infos = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
+  return keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
+}
+
+function numberIn(info: RespValue, name: string): number {
+  const value = fieldMap(info).get(name)
+  return value?.type === 'integer' ? Number(value.value) : 0
+}
