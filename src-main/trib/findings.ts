@@ -54,12 +54,12 @@ export function openSlotFindings(view: ClusterView): { readonly findings: readon
 
 /** Slots that no node says it serves. */
 export function uncoveredSlots(view: ClusterView): number[] {
-  return claims(view).flatMap((owners, slot) => (owners.length === 0 ? [slot] : []))
+  return slotsClaimedBy(view, (count) => count === 0)
 }
 
 /** Slots that several primaries say they serve. */
 export function contestedSlots(view: ClusterView): number[] {
-  return claims(view).flatMap((owners, slot) => (owners.length > 1 ? [slot] : []))
+  return slotsClaimedBy(view, (count) => count > 1)
 }
 
 /** Undefined when every slot is served by some node, according to that node itself. */
@@ -72,11 +72,11 @@ export function coverageFinding(view: ClusterView): Finding | undefined {
 /** Slots that several primaries claim at once. */
 export function multipleOwnerFindings(view: ClusterView): Finding[] {
   const slotsByOwners = new Map<string, number[]>()
-  claims(view).forEach((owners, slot) => {
-    if (owners.length < 2) return
-    const key = owners.join(', ')
+  for (const slot of contestedSlots(view)) {
+    const owners = view.loaded.filter(({ myself }) => myself.role !== 'replica' && myself.slotRanges.some(([first, last]) => first <= slot && slot <= last))
+    const key = owners.map(({ node }) => node.name).join(', ')
     slotsByOwners.set(key, [...(slotsByOwners.get(key) ?? []), slot])
-  })
+  }
   return [...slotsByOwners].map(([owners, slots]) => ({ code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slots ${rangesText(rangesOf(slots))} have ${owners.split(', ').length} owners:`, details: owners.split(', ') }))
 }
 
@@ -96,12 +96,14 @@ export function strayKeyFindings(factsBySlot: ReadonlyMap<number, readonly SlotF
   })
 }
 
-/** For each slot, the primaries that claim it. */
-function claims(view: ClusterView): string[][] {
-  const owners = Array.from({ length: SLOT_COUNT }, (): string[] => [])
-  for (const { node, myself } of view.loaded) {
+/** The slots for which the number of primaries that claim them fits. */
+function slotsClaimedBy(view: ClusterView, fits: (count: number) => boolean): number[] {
+  const counts = new Uint16Array(SLOT_COUNT)
+  for (const { myself } of view.loaded) {
     if (myself.role === 'replica') continue
-    for (const [first, last] of myself.slotRanges) for (let slot = first; slot <= last; slot++) owners[slot]!.push(node.name)
+    for (const [first, last] of myself.slotRanges) for (let slot = first; slot <= last; slot++) counts[slot]!++
   }
-  return owners
+  const slots: number[] = []
+  for (let slot = 0; slot < SLOT_COUNT; slot++) if (fits(counts[slot]!)) slots.push(slot)
+  return slots
 }

@@ -32,12 +32,18 @@ export class SentSummary {
   /** @returns false if all of them only look */
   add(node: string, commands: SentCommands): boolean {
     if ('encoded' in commands) return this.addEncoded(node, commands)
-    let last: { readonly command: readonly Bytes[]; readonly isChange: boolean } | undefined
+    let last: { readonly command: readonly Bytes[]; readonly isChange: boolean; readonly setsSlot: boolean } | undefined
     let isAnyChange = false
+    const slotGroups = new Map<Bytes | undefined, { readonly nodeId: Bytes | undefined; readonly group: Group }>()
     for (const command of commands) {
       // Most writes hold many commands of one kind.
-      if (last === undefined || command[0] !== last.command[0] || command[1] !== last.command[1]) last = { command, isChange: changes(command) }
-      if (last.isChange) this.addCommand(node, command)
+      if (last === undefined || command[0] !== last.command[0] || command[1] !== last.command[1]) last = { command, isChange: changes(command), setsSlot: setsSlot(command) }
+      if (last.setsSlot) {
+        // A move sends tens of thousands that differ only in their slot.
+        let known = slotGroups.get(command[3])
+        if (known === undefined || known.nodeId !== command[4]) slotGroups.set(command[3], (known = { nodeId: command[4], group: this.group(node, command.slice(3).join(' ')) }))
+        known.group.slots.push(Number(command[2]))
+      } else if (last.isChange) this.addCommand(node, command)
       isAnyChange ||= last.isChange
     }
     return isAnyChange
@@ -59,9 +65,8 @@ export class SentSummary {
   }
 
   private addCommand(node: string, command: readonly Bytes[]): void {
-    const [name, second, third, ...rest] = command as readonly [Bytes, ...Bytes[]]
-    if (asciiLower(name) === 'cluster' && asciiLower(second) === 'setslot') this.group(node, rest.join(' ')).slots.push(Number(third))
-    else if (ABOUT_KEYS.test(name)) this.group(node, asciiUpper(name)).keyCount += keyCountOf(command)
+    const name = command[0]!
+    if (ABOUT_KEYS.test(name)) this.group(node, asciiUpper(name)).keyCount += keyCountOf(command)
     else this.group(node, asciiLower(name) === 'script' ? 'SCRIPT LOAD' : commandText(command)).times += 1
   }
 
@@ -75,6 +80,10 @@ export class SentSummary {
 
 function changes(command: readonly Bytes[]): boolean {
   return !isKnownToLook(command) && !READING.has(asciiLower(command[0]!))
+}
+
+function setsSlot([name = '', second = '']: readonly Bytes[]): boolean {
+  return asciiLower(name) === 'cluster' && asciiLower(second) === 'setslot'
 }
 
 function keyCountOf(command: readonly Bytes[]): number {
