@@ -1,5 +1,6 @@
 import type { Bytes } from '../../../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../../engine/resp/reply-value.ts'
+import { unixTimeMs } from '../../mover/clock-difference.ts'
 import { LATEST_END_MS } from '../../mover/far-expiries.ts'
 import { commandFailed, PATIENT_MS } from '../../mover/slot-commands.ts'
 import { keyText } from '../../transcript/key-text.ts'
@@ -11,7 +12,7 @@ export interface SourceKey {
   readonly key: Bytes
   /** Undefined if there is no such key. */
   readonly dump: Bytes | undefined
-  /** Unix milliseconds by the source's clock; 0 for never. */
+  /** Unix milliseconds by the source's clock, or this machine's if it may not be asked; 0 for never. */
   readonly endsAtMs: number
 }
 
@@ -44,8 +45,7 @@ async function readWithTtl(source: TribNode, keys: readonly Bytes[]): Promise<So
     ],
     PATIENT_MS,
   )
-  const [seconds = 0, micros = 0] = (replyItems(time) ?? []).map((part) => Number(replyBytes(part)))
-  const nowMs = Math.floor(seconds * 1000 + micros / 1000)
+  const nowMs = Math.floor(unixTimeMs(time!) ?? Date.now())
   return keys.map((key, i) => {
     const leftMs = endOf(source, key, replies[2 * i]!)
     return sourceKey(source, key, replies[2 * i + 1]!, leftMs < 0 ? leftMs : nowMs + leftMs)
