@@ -112,7 +112,7 @@ export async function flushEmptyNode(node: TribNode, onEvent: TribListener): Pro
 
 /**
  * The keys of this list that a node has, even if it is only importing their slot.
- * @throws TribRefusal if this user may not ask; ConnectFailure
+ * @throws TribRefusal if this user may not ask, or the node answers nobody just now; ConnectFailure
  */
 export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
   const there: Bytes[] = []
@@ -121,6 +121,7 @@ export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Pro
     const replies = await holder.sendAll(some.flatMap((key) => [['ASKING'], ['EXISTS', key]]), PATIENT_MS)
     const isForbidden = replies.some((reply) => reply.type === 'error' && /^NOPERM .*'exists'/.test(reply.message))
     if (isForbidden) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${holder.name} does not say which keys it has: this user may not run EXISTS`])
+    refuseUnanswered(holder, replies, /^(CLUSTERDOWN|LOADING|BUSY|MASTERDOWN) /)
     there.push(...some.filter((_, i) => isOne(replies[2 * i + 1])))
   }
   return there
@@ -133,22 +134,28 @@ export async function answeredBy(node: TribNode, keys: readonly Bytes[]): Promis
 }
 
 /**
- * here: the node has the key. gone: it alone serves the slot, and has no such key. elsewhere: it redirects clients for this key, or refuses
- * to answer.
+ * here: the node has the key. gone: it alone serves the slot, and has no such key. elsewhere: it redirects clients for this key.
  */
 type Whereabouts = 'here' | 'gone' | 'elsewhere'
 
 /**
  * Sends EXISTS for each key, without ASKING. Then a node that has opened the slot answers ASK for a key that it lacks, and one that doesn't
  * serve the slot answers MOVED. So only a node that alone serves the slot says 0.
+ * @throws TribRefusal if it gives no answer. Whoever went on would leave copies behind, and those bring deleted keys back
  */
 async function whereabouts(node: TribNode, keys: readonly Bytes[]): Promise<Whereabouts[]> {
   const words: Whereabouts[] = []
   for (let at = 0; at < keys.length; at += BATCH) {
     const replies = await node.sendAll(keys.slice(at, at + BATCH).map((key) => ['EXISTS', key]), PATIENT_MS)
+    refuseUnanswered(node, replies, /^(?!MOVED |ASK )/)
     for (const reply of replies) words.push(reply.type !== 'integer' ? 'elsewhere' : isOne(reply) ? 'here' : 'gone')
   }
   return words
+}
+
+function refuseUnanswered(node: TribNode, replies: readonly RespValue[], errors: RegExp): void {
+  const failed = replies.find((reply) => reply.type === 'error' && errors.test(reply.message))
+  if (failed?.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} does not say which keys it has: ${failed.message}`])
 }
 
 async function deleteSeen({ holder, onEvent }: Pick<CopiesToDrop, 'holder' | 'onEvent'>, keys: readonly Bytes[], seenAt: string): Promise<void> {

@@ -43,6 +43,7 @@ const BACKUP: readonly Rule[] = [
   [/^Line (\d+) of (.+) is not a key of a backup\.$/, (line, file) => `${file} 的第 ${line} 行已损坏。`],
   [/^The value of key (.+) in (\S+) is damaged: its checksum is wrong\..*$/s, (key, file) => `${file} 中键 ${key} 的值已损坏：校验和不符。没有恢复任何键。`],
   [/^Node (\S+) does not say which keys it has: this user may not run EXISTS$/, (node) => `此用户无权在 ${node} 上运行 EXISTS，无法得知它已有哪些键。`],
+  [/^Node (\S+) does not say which keys it has: (.+)$/s, (node, error) => `无法得知 ${node} 已有哪些键：${error}`],
   [/^The backup holds keys of database (\d+), which node (\S+) does not have.*$/s, (database, node) => `备份包含数据库 ${database} 的键，而 ${node} 没有该数据库。没有恢复任何键。`],
   [/^Stopped between two keys\. The backup is incomplete\. What was read so far is in (.+), in files.*$/s, (folder) => `已停下。${folder} 中的备份不完整。`],
 ]

@@ -33,5 +33,7 @@ export function explainingHazard(draw: Draw, subcommand: string, error: string, 
   // At its start, Redis opens the slots of its stray keys.
   const hasOpenedStrays = draw.interruptions.some(({ kind, node }) => kind === 'restart' && node === draw.strays?.holder)
   if (hasOpenedStrays && !lifted.has('stray keys') && error.includes('Please fix your cluster problems')) return 'stray keys'
-  return HAZARDS.find((hazard) => isDrawn[hazard] && !lifted.has(hazard) && NAMED_BY[hazard].test(error))
+  // A restarted node has forgotten the setting that lifted this one.
+  const isBack = (hazard: Hazard): boolean => hazard === 'unfit replica' && draw.interruptions.some(({ kind }) => kind === 'restart')
+  return HAZARDS.find((hazard) => isDrawn[hazard] && (!lifted.has(hazard) || isBack(hazard)) && NAMED_BY[hazard].test(error))
 }

@@ -1,13 +1,13 @@
 import type { Bytes } from '../../engine/bytes.ts'
 
-/** In an error of these scripts: the source still has all keys. After any other error, some may have been deleted. */
-export const NOTHING_DONE = 'NOTHINGDONE'
+/** In an error of these scripts: the source has deleted keys. Only their last command comes after that, so after any other error it has all. */
+export const KEYS_DELETED = 'KEYSDELETED'
 /** In an error: the node got its first key with an expiry after the keys were read. */
 export const TTLS_CAME = 'keys were given a time to live'
 /** Lua passes only so many arguments. */
 export const KEYS_IN_ONE_DEL = 1000
 /** Before Redis 5, a script that has read the time may only write if its writes are replicated instead of the script itself. */
-const EFFECTS_NEEDED = `if not redis.replicate_commands() then return redis.error_reply('${NOTHING_DONE} effects replication is needed') end`
+const EFFECTS_NEEDED = `if not redis.replicate_commands() then return redis.error_reply('ERR effects replication is needed') end`
 
 /**
  * The end of both scripts: deletes `keys`, then opens the slot. The order matters, because in an open slot DEL of several keys fails as
@@ -17,14 +17,15 @@ const EFFECTS_NEEDED = `if not redis.replicate_commands() then return redis.erro
 const DELETE_AND_OPEN = `
 local slot, owner = ARGV[1], ARGV[2]
 local opened = redis.pcall('CLUSTER', 'SETSLOT', slot, 'MIGRATING', owner)
-if opened.err then return redis.error_reply('${NOTHING_DONE} ' .. opened.err) end
+if opened.err then return redis.error_reply('ERR ' .. opened.err) end
 redis.call('CLUSTER', 'SETSLOT', slot, 'STABLE')
 local deleted = 0
 for first = 1, #keys, ${KEYS_IN_ONE_DEL} do
   local reply = redis.pcall('DEL', unpack(keys, first, math.min(first + ${KEYS_IN_ONE_DEL - 1}, #keys)))
-  if type(reply) == 'number' then deleted = deleted + reply elseif deleted == 0 then return redis.error_reply('${NOTHING_DONE} ' .. reply.err) end
+  if type(reply) == 'number' then deleted = deleted + reply elseif deleted == 0 then return redis.error_reply('ERR ' .. reply.err) end
 end
-redis.call('CLUSTER', 'SETSLOT', slot, 'MIGRATING', owner)
+opened = redis.pcall('CLUSTER', 'SETSLOT', slot, 'MIGRATING', owner)
+if opened.err then return redis.error_reply('${KEYS_DELETED} ' .. opened.err) end
 return deleted
 `
 
@@ -34,8 +35,8 @@ return deleted
  *
  * ARGV: slot, new owner, number of copied keys, the fingerprint of the copies, and 'ends' if the fingerprint includes expiry times.
  * It may leave them out as long as no key of the node has an expiry.
- * Returns the number of deleted keys, nil if something has changed, or an error. After nil, or an error with NOTHING_DONE, nothing was
- * done.
+ * Returns the number of deleted keys, nil if something has changed, or an error. After nil, or an error without KEYS_DELETED, nothing
+ * was done.
  */
 export const HAND_OVER_SAME_SCRIPT: Bytes = `
 ${EFFECTS_NEEDED}
@@ -69,7 +70,7 @@ ${EFFECTS_NEEDED}
 local keys, count, texts, given = KEYS, #KEYS, tonumber(ARGV[3]), 3
 local timeless = string.find(redis.call('INFO', 'keyspace'), 'expires=0', 1, true)
 local ends = #ARGV > given + count
-if not timeless and not ends then return redis.error_reply('${NOTHING_DONE} ${TTLS_CAME}') end
+if not timeless and not ends then return redis.error_reply('ERR ${TTLS_CAME}') end
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local differs = {}

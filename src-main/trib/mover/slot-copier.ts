@@ -34,6 +34,7 @@ export class SlotCopier {
   private isRefused = false
   /** A try costs much, and the next crowded slot will have the same kind of keys and clients. */
   private hasCrowdedFailed = false
+  private mayTakeBack: Promise<boolean> | undefined
 
   constructor(ends: CopyEnds, context: OperationContext) {
     this.ends = ends
@@ -50,6 +51,7 @@ export class SlotCopier {
     const fitting = slots.filter(({ keyCount }) => keyCount > 0)
     // A memory guard wants small batches first, and a copy takes whole slots.
     if (fitting.length === 0 || this.isRefused || this.context.meter.memoryGuard !== undefined || !(await canCopySlots(this.ends.source))) return
+    if (!(await (this.mayTakeBack ??= mayAskForKeys(this.ends.source)))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
     const there = await countKeys(this.ends.target, fitting.map(({ slot }) => slot))
     const waiting = await worthCopying(this.ends.source, fitting.filter((_, i) => there[i] === 0))
@@ -81,4 +83,10 @@ export class SlotCopier {
     else if (outcome.why === 'refused' || outcome.why === 'not-taken') this.isRefused = true
     else if (isCrowded({ keyCount })) this.hasCrowdedFailed = true
   }
+}
+
+/** A copy is deleted only after the source has said whether it has the key. */
+async function mayAskForKeys(source: TribNode): Promise<boolean> {
+  const reply = await source.send(['EXISTS', 'slotscope:probe'])
+  return reply.type !== 'error' || !/'exists'/i.test(reply.message)
 }

@@ -6,7 +6,7 @@ import { dropCopies, dropOwnCopies, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { FailoverGuard } from './failover-guard.ts'
 import { fingerprintOf } from './fingerprint.ts'
-import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, KEYS_IN_ONE_DEL, NOTHING_DONE, TTLS_CAME } from './hand-over-script.ts'
+import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, KEYS_DELETED, KEYS_IN_ONE_DEL, TTLS_CAME } from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
 import { countSelected, keysInSlots, PATIENT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
@@ -101,11 +101,11 @@ export class SlotCopy {
 
   /** @param before the source's reply to the hand-over by fingerprint, if that was tried */
   private async compareAndHandOver(before: RespValue | undefined): Promise<CopyOutcome> {
-    if (before !== undefined && mayHaveDeleted(before)) return this.giveUp()
+    if (before !== undefined && hasDeleted(before)) return this.giveUp()
     for (let round = 1; ; round++) {
       const reply = await this.handOver()
       if (reply.type === 'integer') return this.opened()
-      if (mayHaveDeleted(reply)) return this.giveUp()
+      if (hasDeleted(reply)) return this.giveUp()
       const changed = replyItems(reply)
       if (changed === undefined || round === ROUNDS) {
         await this.takeBack()
@@ -230,9 +230,9 @@ export class SlotCopy {
   }
 }
 
-/** After most errors nobody knows how far the script got. */
-function mayHaveDeleted(reply: RespValue): boolean {
-  return reply.type === 'error' && !reply.message.includes(NOTHING_DONE)
+/** After any other error, a key that the source lacks was removed by a client, and its copy must not stay. */
+function hasDeleted(reply: RespValue): boolean {
+  return reply.type === 'error' && reply.message.includes(KEYS_DELETED)
 }
 
 /** PEXPIRETIME of a key without expiry, and of one that doesn't exist (any more). */

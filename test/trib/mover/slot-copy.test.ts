@@ -171,9 +171,13 @@ describe('a source that refuses', () => {
 
   it.each(KINDS)('to open slots in scripts keeps its keys, and the target has no copies: %s', async (_, write) => {
     const keys = write()
-    source.when(/^EVAL/, () => failed('ERR NOTHINGDONE it is not allowed'), 9)
+    source.when(/^EVAL/, () => {
+      // A client deletes a key that has been copied.
+      source.run('DEL', keys[0]!)
+      return failed("NOPERM User op has no permissions to run the 'eval' command")
+    }, 9)
     expect(await copy()).toEqual({ isOpen: false, why: 'refused' })
-    expect(source.keysIn(SLOT)).toEqual(keys)
+    expect(source.keysIn(SLOT)).toEqual(keys.slice(1))
     expect(target.db.size).toBe(0)
   })
 })
@@ -185,7 +189,7 @@ describe.each(KINDS)('a source that fails in the middle of handing over: %s', (_
     source.when(/^EVAL/, () => {
       source.run('DEL', keys[0]!)
       if (isOpen) source.migrating.set(SLOT, target.nodeId)
-      return failed('ERR Error running script')
+      return failed(isOpen ? 'ERR Error running script' : 'KEYSDELETED ERR no')
     })
     expect(await copy()).toEqual({ isOpen: false, why: 'refused' })
     expect(source.keysIn(SLOT).sort()).toEqual(keys.slice(1).sort())

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { keySlot } from '../../../../src-main/engine/key-slot.ts'
 import { fingerprint } from '../../../../src-main/trib/mover/fingerprint.ts'
-import { HAND_OVER_SAME_SCRIPT, NOTHING_DONE } from '../../../../src-main/trib/mover/hand-over-script.ts'
+import { HAND_OVER_SAME_SCRIPT } from '../../../../src-main/trib/mover/hand-over-script.ts'
 import { ModelSlots } from './model-slots.ts'
 import { payloadOf, textOf } from './payload.ts'
 import { type Answer, failed, isError, OK, type Reply } from './reply.ts'
@@ -217,7 +217,7 @@ export class ModelServer {
 
   /** What the first script does, of which the second is but the careful form. */
   private handOver([script, , slot, owner, count, digest]: string[], session: Session): Reply {
-    if (script !== HAND_OVER_SAME_SCRIPT) return failed(`ERR ${NOTHING_DONE} this script is not known here`)
+    if (script !== HAND_OVER_SAME_SCRIPT) return failed('ERR this script is not known here')
     const keys = this.keysIn(Number(slot), session.database)
     const values = keys.map((key) => this.keys(session.database).get(key)!)
     if (keys.length !== Number(count) || fingerprint(keys, values, []) !== digest) return null
