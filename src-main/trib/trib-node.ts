@@ -175,9 +175,11 @@ export class TribNode {
     return { myself, lines, info: parseInfoFields(this.textOf(info!)) }
   }
 
-  /** Number of keys in the selected database. @throws ConnectFailure */
+  /** Number of keys in the selected database. @throws ConnectFailure; TribRefusal if this user may not ask, which no new connection changes */
   async databaseSize(): Promise<number> {
-    return Number(this.textOf(await this.connection.send(['DBSIZE'])))
+    const reply = await this.connection.send(['DBSIZE'])
+    if (reply.type === 'error' && /^NOPERM|unknown command/.test(reply.message)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${this.name} replied to DBSIZE: ${reply.message}`])
+    return Number(this.textOf(reply))
   }
 
   /**

@@ -146,6 +146,8 @@ const WARNINGS: readonly Rule[] = [
   [/^Clients have sent VADD to (\S+)\. An atomic.*$/, (node) => `客户端曾向 ${node} 发送 VADD。原子迁移会丢弃对已有元素的修改，带有 CAS 时还可能导致崩溃。`],
   [/^(\S+) keeps no (AOF|RDB) file, unlike .*$/, (node, file) => `${node} 不保存 ${file} 文件，而键的来源节点会保存。它重启后可能丢失这些键。`],
   [/^Only whole keys get their time to live anew\..*$/, '只有整个键会重新获得存活时间。哈希的字段保留原来的过期时刻，可能已经过期。'],
+  [/^(\S+) got (\d+) keys? after MIGRATE had timed out\. Those that clients had removed at (\S+) .*$/, (target, count, source) => `${target} 在 MIGRATE 超时之后收到了 ${count} 个键。其中已被客户端在 ${source} 上删除的键又出现了。`],
+  [/^(?:\*\*\* )?May be back although it was deleted: (.+)$/s, (key) => `虽已删除，却可能再次出现：${key}`],
   [/^Clients have sent HPERSIST or HGETEX to (\S+)\. .*$/, (node) => `客户端曾向 ${node} 发送 HPERSIST 或 HGETEX。如果副本在这类字段原定的过期时刻正在重启或存在延迟，它就已丢失该字段。`],
   [/^(\S+) may lack fields of hashes that clients had made permanent\.$/, (node) => `${node} 可能缺少已被客户端取消过期时间的哈希字段。`],
   [/^Clients have sent VADD to (\S+)\. Those that.*$/, (node) => `客户端曾向 ${node} 发送 VADD。对已有元素的修改只有在全量同步时才会到达副本，故障转移时会丢失。`],

@@ -6,10 +6,11 @@ import type { OperationContext } from '../operation/operation-context.ts'
 import { refuseWithoutSelect } from '../preflight/key-rights.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
-import { dropCopies } from '../safe-deletion.ts'
+import { dropCopies, whatIsThere } from '../safe-deletion.ts'
 import { BatchSize } from './batch-size.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { counted } from '../transcript/counted.ts'
+import { keyText } from '../transcript/key-text.ts'
 import { keySizes } from './key-sizes.ts'
 import { briefPortions } from './brief-portions.ts'
 import { compareBusyKeys } from './busy-keys.ts'
@@ -124,16 +125,37 @@ export class KeyMover {
   /** Tries a failed batch again, or compares the keys if the target has some of them already. */
   private async settle(keys: readonly Bytes[], first: Bytes): Promise<void> {
     let error: Bytes | undefined = first
+    let hasTimedOut = false
     for (let attempt = 1; error !== undefined; attempt++) {
-      if (error.includes('BUSYKEY')) return this.replaceBusy(keys)
+      if (error.includes('BUSYKEY')) return hasTimedOut ? this.doubtLateKeys(keys).then(() => this.replaceBusy(keys)) : this.replaceBusy(keys)
+      hasTimedOut ||= error.includes('IOERR') && !error.includes('connecting')
       if (isLoginRefused(error)) return this.settleWithoutLogin(keys, error)
       const attempts = error.includes('CLUSTERDOWN') ? ATTEMPTS_WHEN_DOWN : error.includes('IOERR') ? ATTEMPTS : 1
       if (error.includes('IOERR')) this.isReached = false
       if (attempt >= attempts) throw this.failed(error)
       // The batch may have arrived although the reply did not. Then the next attempt gets BUSYKEY, and the values are compared.
       await delay(Math.min(RETRY_MS * attempt, 1000))
+      const late = hasTimedOut ? await this.goneFromSource(keys) : []
       error = await this.send(keys, false)
+      if (error === undefined) await this.doubtLateKeys(late)
     }
+  }
+
+  private async goneFromSource(keys: readonly Bytes[]): Promise<Bytes[]> {
+    const staying = new Set(await whatIsThere(this.ends.source, keys))
+    return keys.filter((key) => !staying.has(key))
+  }
+
+  /**
+   * A batch that has timed out still arrives, and brings back the keys that clients have removed at the source meanwhile. They can't be
+   * deleted: the source may have handed them over before the timeout, and clients may have written to them at the target since.
+   */
+  private async doubtLateKeys(keys: readonly Bytes[]): Promise<void> {
+    const { source, target, owner } = this.ends
+    const back = owner === 'source' ? await whatIsThere(target, await this.goneFromSource(keys)) : []
+    if (back.length === 0) return
+    for (const key of back) this.context.onEvent({ kind: 'note', text: `*** May be back although it was deleted: ${keyText(key)}` })
+    this.context.verification?.doubtForGood(`${target.name} got ${counted(back.length, 'key')} after MIGRATE had timed out. Those that clients had removed at ${source.name} meanwhile are back.`)
   }
 
   /** The keys may be at both nodes now. The connection that has taken them there can still finish their move. */

@@ -4,6 +4,7 @@ import { startNode, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { operationIn, sizesOf, threePrimaries } from './filled-cluster.ts'
+import { withServer } from './import-lab.ts'
 import { expectSuccess, fillSlots, startMove } from './move-lab.ts'
 
 const WHAT = 'users who lack a command'
@@ -52,4 +53,11 @@ it.skipIf(isKindMissing('redis-6.2', WHAT))('a live import from Redis 6.2 keeps 
   await server.call('acl', 'setuser', 'default', '-time')
   expectSuccess(await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--live', '--yes'))
   expect(await owner.call('ttl', '{b}')).toBeGreaterThan(8900)
+})
+
+it.skipIf(isKindMissing('redis-7.4', WHAT))('a live import by a user without DBSIZE ends, and says why', async () => {
+  const { cluster, server, from } = await withServer()
+  await server.call('set', 'key', 'value')
+  await server.call('acl', 'setuser', 'default', '-dbsize')
+  expect(await cluster.trib(...from, '--live', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('replied to DBSIZE: NOPERM') })
 })
