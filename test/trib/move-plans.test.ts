@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
+import { SNAPSHOT_COMMANDS } from '../../src-main/trib/mover/atomic/proven-commands.ts'
 import { tagOfSlot } from '../support/people-data/slot-tags.ts'
 import { useStillTime } from '../support/still-time.ts'
 import { mixedCluster, plannedBy, trib } from './command-line/paper-trib.ts'
@@ -64,7 +65,7 @@ describe('how slots will go', () => {
   it('may be as a whole, and then no key is too big', async () => {
     first.next(/^MEMORY USAGE/, 400_000_000, Infinity)
     for (const node of cluster.nodes) {
-      node.commands.add('cluster|migrateslots')
+      for (const name of ['cluster|migrateslots', ...SNAPSHOT_COMMANDS]) node.commands.add(name)
       node.next(/^TIME/, ['1000', '0'], Infinity)
       node.config.set('aof-use-rdb-preamble', 'yes')
     }

@@ -6,9 +6,9 @@ import { readKeys } from '../backup/key-reader.ts'
 import { KeyRestorer } from '../backup/key-restorer.ts'
 import { readLibraryFile } from '../backup/library-file.ts'
 import { overwrittenByImport } from '../backup/overwritten-values.ts'
+import { RestoreSurvey } from '../backup/restore-survey.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { BigValues } from '../preflight/big-values.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { counted } from '../transcript/counted.ts'
@@ -26,18 +26,18 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   if (overwritten === undefined || overwritten.folders.length === 0) return
   const { folders } = overwritten
   const owners = await KeyOwners.of(context)
-  await refuseBigValues(folders, await BigValues.at(owners.nodes[0]!, context.settings))
   const otherCount = await clearWay(folders, source, owners, context)
   const restorer = new KeyRestorer(owners, { onEvent, signal })
-  for (const folder of folders) await restorer.restoreFiles(folder, keyFilesIn(folder))
+  for (const folder of folders) {
+    // Clients may have used the room that these values had.
+    const { incoming } = await RestoreSurvey.of(keyFilesIn(folder), owners, { folder, onEvent, settings: context.settings })
+    await incoming.refuseUnfit(folder, context)
+    await restorer.restoreFiles(folder, keyFilesIn(folder))
+  }
   onEvent({ kind: 'note', text: `Of what the import had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}` })
   if (otherCount === 0) return
   verification?.doubt(`The cluster has other values than before the import for ${counted(otherCount, 'key')}. Clients may have written them, so they stay.`)
   overwritten.tell(owners.nodes[0]!.name)
-}
-
-async function refuseBigValues(folders: readonly string[], big: BigValues): Promise<void> {
-  for (const folder of folders) for (const file of keyFilesIn(folder)) for await (const { keys } of batchesOf(folder, file)) big.refusePayloads(keys)
 }
 
 /**

@@ -1,6 +1,9 @@
+import { asciiUpper } from '../../engine/ascii.ts'
+import { replyItems } from '../../engine/resp/reply-value.ts'
 import { refuseMissingDatabases } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'
+import { PROVEN_COMMANDS, SNAPSHOT_COMMANDS } from '../mover/atomic/proven-commands.ts'
 import { UnsafeWrites } from '../mover/atomic/unsafe-writes.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -108,4 +111,22 @@ export async function checkTotal(target: TribNode, moves: readonly ComingMove[])
   if (hiddenCount === 0) return {}
   const obstacle = `${target.name} has ${hiddenCount} key(s) of slots that it does not serve.`
   return { obstacle, warning: `${obstacle} Keys move one by one, so that none of them is deleted.` }
+}
+
+/** An atomic migration sends keys and writes as commands, and completes although the target knows none of that name (`rename-command`). */
+export async function checkCommands({ source, target, targetReplicas }: ComingMove): Promise<Finding> {
+  if ((await commonDialect(source, target)) === undefined) return {}
+  const names = [...new Set([...SNAPSHOT_COMMANDS, ...PROVEN_COMMANDS])]
+  const lackingAtSource = await lackingCommands(source, names)
+  for (const node of [target, ...targetReplicas]) {
+    const name = (await lackingCommands(node, names)).find((one) => SNAPSHOT_COMMANDS.includes(one) || !lackingAtSource.includes(one))
+    if (name !== undefined) return { obstacle: `${node.name} has no command ${asciiUpper(name)}, which an atomic migration may send.` }
+  }
+  return {}
+}
+
+/** None if this user may not ask. */
+async function lackingCommands(node: TribNode, names: readonly string[]): Promise<string[]> {
+  const infos = replyItems(await node.send(['COMMAND', 'INFO', ...names]))
+  return infos?.length === names.length ? names.filter((_, i) => (replyItems(infos[i]!)?.length ?? 0) === 0) : []
 }

@@ -4,7 +4,7 @@ import { whyAskedForKeys } from '../mover/move-way.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
 import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { checkFields, checkFunctions, checkLastSlot, checkPersistence, checkReplicas, checkTypes, checkWayBack } from './move-data.ts'
-import { checkAof, checkClocks, checkDatabases, checkMsetex, checkSourceReplicas, checkThreads, checkTotal, checkUnsafeWrites, checkVersion, checkWrites } from './move-method.ts'
+import { checkAof, checkClocks, checkCommands, checkDatabases, checkMsetex, checkSourceReplicas, checkThreads, checkTotal, checkUnsafeWrites, checkVersion, checkWrites } from './move-method.ts'
 import { checkReplicaRoom, checkRoom } from './move-room.ts'
 
 /** What the preflight found that is no reason to refuse. */
@@ -25,7 +25,7 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
     if (warning !== undefined) warnings.add(warning)
   }
-  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkThreads, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkSourceReplicas, checkWayBack, checkFunctions, checkPersistence]) take([move], await check(move, settings))
+  for (const move of moves) for (const check of [checkVersion, checkWrites, checkMsetex, checkThreads, checkCommands, checkAof, checkFields, checkClocks, checkDatabases, checkRights, checkTypes, checkReplicas, checkSourceReplicas, checkWayBack, checkFunctions, checkPersistence]) take([move], await check(move, settings))
   for (const [target, own] of Map.groupBy(moves, (move) => move.target)) {
     take(own, await checkRoom(target, own, settings, signal))
     take(own, await checkReplicaRoom(target, own, settings, signal))

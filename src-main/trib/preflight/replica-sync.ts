@@ -12,7 +12,7 @@ import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
 import { replicationWarnings } from './replication-faults.ts'
 import { lackOfEntries } from './stream-entries.ts'
-import { divergenceOf, lackOfRoom } from './successor.ts'
+import { divergenceOf, evictionsOf, lackOfRoom } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
 import { refuseThreadedWrites } from './threaded-writes.ts'
 
@@ -68,6 +68,7 @@ export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | 
   }
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [
     ...(primary === undefined ? [] : [await divergenceOf(replica, primary), await lackOfEntries(replica, primary), await unknownOpenSlot(replica, primary), await clockAhead(replica, primary)]),
+    await evictionsOf(replica),
     await lackOfDisk(replica),
     await lackOfRoom(replica, primary),
   ]

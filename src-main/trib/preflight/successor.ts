@@ -1,6 +1,9 @@
+import { least } from '../../engine/extremes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { keyCountOf } from '../databases.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { RESYNC_ADVICE, skippedCommands } from '../replica-link.ts'
 import { bytesText } from '../transcript/lines.ts'
@@ -11,7 +14,8 @@ import { roomAt, unknownRoom } from './room.ts'
 const LEAST_BYTES_PER_KEY = 7
 /** Without offsets to compare, a replica may lack this share of the keys because it lags. */
 const LAGGING_SHARE = 0.01
-const LOOKS = 3
+const SURE_LOOKS = 3
+const MOST_LOOKS = 100
 /** A node that is within this share of its limit counts as just full. */
 const FULL_SHARE = 0.05
 
@@ -21,20 +25,33 @@ const FULL_SHARE = 0.05
  * @throws TribRefusal, ConnectFailure
  */
 export async function divergenceOf(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
-  let lackingCount = Infinity
-  for (let look = 0; look < LOOKS && lackingCount > 0; look++) lackingCount = Math.min(lackingCount, await lackingKeys(replica, primary))
+  const lackingCount = await surelyLacking(replica, primary)
   if (lackingCount > 0) return new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} lacks at least ${lackingCount} key(s) of its master, although it is connected.`, `      ${RESYNC_ADVICE}`])
   const sentence = await skippedCommands(replica)
   if (sentence === undefined) return undefined
   return new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, `      ${RESYNC_ADVICE}`])
 }
 
-/** How many more keys the primary has than the writes between the two can explain. */
-async function lackingKeys(replica: TribNode, primary: TribNode): Promise<number> {
-  const [theirs, own] = [await positionOf(primary), await positionOf(replica)]
-  if (theirs !== undefined && own !== undefined) return [...theirs.keyCounts].reduce((sum, [database, count]) => sum + Math.max(0, count - (own.keyCounts.get(database) ?? 0)), 0) - Math.ceil(Math.abs(theirs.offset - own.offset) / LEAST_BYTES_PER_KEY)
+/** While clients write, only looks at which the two are close show a small lack. One that finds none ends the search. */
+async function surelyLacking(replica: TribNode, primary: TribNode): Promise<number> {
+  const sureCounts: number[] = []
+  for (let look = 0; look < MOST_LOOKS && sureCounts.length < SURE_LOOKS; look++) {
+    const { fewerCount, explainedCount } = await lackingKeys(replica, primary)
+    if (fewerCount <= 0) return 0
+    if (fewerCount > explainedCount) sureCounts.push(fewerCount - explainedCount)
+  }
+  return sureCounts.length < SURE_LOOKS ? 0 : least(sureCounts)
+}
+
+/** How many more keys the primary has, and how many of them the writes between the two can explain. */
+async function lackingKeys(replica: TribNode, primary: TribNode): Promise<{ readonly fewerCount: number; readonly explainedCount: number }> {
+  const [theirs, own] = await Promise.all([positionOf(primary), positionOf(replica)])
+  if (theirs !== undefined && own !== undefined) {
+    const fewerCount = [...theirs.keyCounts].reduce((sum, [database, count]) => sum + Math.max(0, count - (own.keyCounts.get(database) ?? 0)), 0)
+    return { fewerCount, explainedCount: Math.ceil(Math.abs(theirs.offset - own.offset) / LEAST_BYTES_PER_KEY) }
+  }
   const [before, ownCount, after] = [await keyCountOf(primary), await keyCountOf(replica), await keyCountOf(primary)]
-  return Math.floor(Math.min(before, after) * (1 - LAGGING_SHARE)) - ownCount
+  return { fewerCount: Math.floor(Math.min(before, after) * (1 - LAGGING_SHARE)) - ownCount, explainedCount: 0 }
 }
 
 /** One INFO tells both of the same moment. */
@@ -62,5 +79,16 @@ export async function lackOfRoom(replica: TribNode, primary: TribNode | undefine
   return new TribRefusal('TARGET_REFUSES', [
     `[ERR] Replica ${replica.name} holds more than its maxmemory of ${bytesText(own.limitBytes)}. As a master it would ${effect}.`,
     `      Raise its maxmemory${own.evicts ? ', or allow that with --allow-eviction' : ''}.`,
+  ])
+}
+
+/** Later writes create such keys again, in part, so that no count shows the loss. @throws ConnectFailure */
+export async function evictionsOf(replica: TribNode): Promise<TribRefusal | undefined> {
+  if ((await settingOf(replica, 'replica-ignore-maxmemory')) !== 'no') return undefined
+  const count = Number((await infoOf(replica, 'stats')).get('evicted_keys') ?? 0)
+  if (count === 0) return undefined
+  return new TribRefusal('TARGET_REFUSES', [
+    `[ERR] Replica ${replica.name} has evicted ${count} key(s) by itself (replica-ignore-maxmemory no), and may not hold all its master's data.`,
+    `      ${RESYNC_ADVICE} Or allow that with --allow-eviction.`,
   ])
 }

@@ -211,7 +211,8 @@ export class LiveImport {
     if (this.needsLook) return undefined
     await this.source.feed.catchUp()
     const { keys, isFlushed, isCut, sinceMs } = this.source.feed.take()
-    this.needsLook = isCut
+    // A server that loads other data says only that it was flushed.
+    this.needsLook = isCut || isFlushed
     if (isFlushed) {
       await this.refuseEmptied()
       await saveDifferingCopies({ source: this.source, cluster: this.cluster, record: this.record, context: this.context })

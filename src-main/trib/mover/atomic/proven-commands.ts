@@ -20,3 +20,6 @@ export const DROPPED_COMMANDS: ReadonlySet<string> = new Set(['msetex', 'vadd'])
 
 /** A script can switch replication off. On Valkey, what follows any script in a transaction is dropped, so those that only read count, too. */
 export const SCRIPT_COMMANDS: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall', 'eval_ro', 'evalsha_ro', 'fcall_ro'])
+
+/** What a source sends of its own accord: for its snapshot, and in place of other commands. */
+export const SNAPSHOT_COMMANDS: readonly string[] = 'restore set rpush sadd zadd hmset xadd xsetid xgroup xclaim pexpireat del unlink select multi exec'.split(' ')
