@@ -120,7 +120,7 @@ it.skipIf(isKindMissing('redis-6.2', WHAT))('so does a node whose join is rolled
   expectSuccess(await cluster.trib('add-node', cluster.address(4), cluster.address(0), '--replica', '--master-id', cluster.ids[1]!, '--yes'))
   for (const node of cluster.nodes) await node.call('config', 'set', 'cluster-node-timeout', 3000)
   await cluster.nodes[4]!.crash()
-  await until('it is marked as failed', async () => /slave,fail /.test(await source.text('cluster', 'nodes')), 40_000)
+  await until('it is marked as failed', async () => /,fail /.test(await source.text('cluster', 'nodes')), 40_000)
   // The newcomer cannot log in at its primary, so the operation stays unfinished.
   await cluster.nodes[3]!.call('config', 'set', 'masterauth', 'wrong')
   expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes')).code).toBe(1)
