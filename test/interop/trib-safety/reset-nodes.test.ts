@@ -16,6 +16,9 @@ async function withReplica(kind: ServerKind) {
   expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
   const replica = cluster.nodes[3]!
   await until('its AOF is written', async () => /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await replica.text('info', 'persistence')))
+  // Shard ids, which Redis has since 7.2, come by gossip.
+  const shardIdOf = (node: TestNode): Promise<string> => node.text('cluster', 'myshardid')
+  if (kind !== 'redis-6.2') await until('it has the id of its shard', async () => (await shardIdOf(replica)) === (await shardIdOf(primary)), 60_000)
   return { cluster, primary, replica }
 }
 
