@@ -199,7 +199,7 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
   let pauseEndsAt = Infinity
   for (;;) {
     const askedAt = performance.now()
-    const report = (await server.reports(ends)).find((one) => one.name === name)
+    const report = (await server.reports(ends)).find((one) => one.name === name) ?? (await forgottenSuccess(ends, said))
     if (report === undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] The migration ${name} from ${source.name} to ${target.name} is no longer known to the server. Was it restarted?`])
     if (report.state !== said?.state || report.retries !== said.retries) {
       said = report
@@ -217,6 +217,13 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
     }
     await delay(POLL_MS)
   }
+}
+
+/** A source that gives away its last slot becomes a replica of the target, and forgets its migrations in the sync. */
+async function forgottenSuccess({ source, target, targetId }: MigrationEnds, last: MigrationReport | undefined): Promise<MigrationReport | undefined> {
+  if (last === undefined || (await source.view()).myself.primaryId !== targetId) return undefined
+  const served = new Set(slotsOf((await target.view()).myself.slotRanges))
+  return slotsOf(last.ranges).every((slot) => served.has(slot)) ? { ...last, state: 'success', outcome: 'success' } : undefined
 }
 
 /** Redis runs one migration at a time and refuses another ("another ASM task is already in progress"). */
