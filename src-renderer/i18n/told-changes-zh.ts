@@ -301,6 +301,7 @@ const REFUSALS: readonly Rule[] = [
   [/^Replica (\S+) lacks at least (\d+) key\(s\) of its master.*$/s, (node, count) => `副本 ${node} 虽已连接，却至少缺少主节点的 ${count} 个键。请让它重新全量同步。`],
   [/^Replica (\S+) lacks entries of stream (.+?), although it is connected\..*$/s, (node, key) => `副本 ${node} 虽已连接，却缺少流 ${key} 的部分条目。请停止发送带 IDMP 的 XADD 的客户端，再让它重新全量同步。`],
   [/^Replica (\S+) has evicted (\d+) key\(s\) by itself.*$/s, (node, count) => `副本 ${node} 自行淘汰了 ${count} 个键（replica-ignore-maxmemory no），可能缺少主节点的部分数据。请让它重新全量同步。`],
+  [/^Node (\S+) would not keep large values compact as (\S+) does.*Set its (\S+) to (\d+).*$/s, (node, source, setting, value) => `${node} 不会像 ${source} 那样用紧凑编码保存大值，可能因此淘汰键。请把它的 ${setting} 设为 ${value}。`],
   [/^Node (\S+) would not compress lists as (\S+) does.*$/s, (node, source) => `${node} 不会像 ${source} 那样压缩列表，可能因此淘汰键。请把两者的 list-compress-depth 设为相同的值。`],
   [/^(\S+) has no command (\S+), which an atomic migration may send\.$/, (node, command) => `${node} 没有 ${command} 命令，而原子迁移可能会发送它。`],
   [/^Replica (\S+) cannot save to its disk\..*$/s, (node) => `副本 ${node} 无法写入磁盘。成为主节点后，它会拒绝写入（MISCONF）。原因见它的日志。`],

@@ -10,6 +10,8 @@ import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refuseEarlyFieldExpiry } from '../preflight/clocks.ts'
+import { refuseLargerEncodings } from '../preflight/encodings.ts'
+import { roomAt } from '../preflight/room.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -51,7 +53,9 @@ export class BringBack {
     const guard = await ReturnGuard.of(source, step, context)
     await context.verification?.watchServer(source)
     const owners = await SlotOwners.of(context)
+    const room = await roomAt(source)
     for (const owner of await context.nodes.all(owners.nodeIds)) {
+      if (room !== undefined) await refuseLargerEncodings(owner, source, room, context.settings.allowsEviction === true)
       const warning = await refuseEarlyFieldExpiry(owner, source)
       if (warning !== undefined) context.onEvent({ kind: 'warning', text: warning })
     }

@@ -9,6 +9,7 @@ import { overwrittenByImport } from '../backup/overwritten-values.ts'
 import { RestoreSurvey } from '../backup/restore-survey.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
+import { RoomWatch } from '../preflight/room-watch.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { counted } from '../transcript/counted.ts'
@@ -27,11 +28,14 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   const { folders } = overwritten
   const owners = await KeyOwners.of(context)
   const otherCount = await clearWay(folders, source, owners, context)
-  const restorer = new KeyRestorer(owners, { onEvent, signal })
+  const meter = context.meter.again()
+  meter.memoryGuard = await RoomWatch.over(context.nodes.members.map(({ nodeId }) => nodeId), context)
+  const restorer = new KeyRestorer(owners, { onEvent, signal, meter })
   for (const folder of folders) {
     // Clients may have used the room that these values had.
-    const { incoming } = await RestoreSurvey.of(keyFilesIn(folder), owners, { folder, onEvent, settings: context.settings })
+    const { incoming, keyCount } = await RestoreSurvey.of(keyFilesIn(folder), owners, { folder, onEvent, settings: context.settings })
     await incoming.refuseUnfit(folder, context)
+    meter.expect(0, keyCount)
     await restorer.restoreFiles(folder, keyFilesIn(folder))
   }
   onEvent({ kind: 'note', text: `Of what the import had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}` })

@@ -14,7 +14,8 @@ import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseEarlyFieldExpiry, refuseEarlyRestoredFields } from './clocks.ts'
 import { isLikeItsPrimary, mostPayloadBytes, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
-import { bytesPerKey, keysToMeasure, refuseUncompressing, refuseWithoutRoom, roomAt, SAMPLE_KEYS, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
+import { refuseLargerEncodings } from './encodings.ts'
+import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
 
 /** What one primary would be sent. */
 interface Share {
@@ -122,7 +123,7 @@ export class IncomingKeys {
       await refuseUnreadable(owner, [...payloads.values()], sourceName)
       for (const replica of this.owners.replicasOf(owner)) if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)
       const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
-      if (this.server !== undefined && room !== undefined) await refuseUncompressing(this.server, owner, room, settings?.allowsEviction === true)
+      if (this.server !== undefined && room !== undefined) await refuseLargerEncodings(this.server, owner, room, settings?.allowsEviction === true)
       const unmeasured = this.server && room && (await unmeasuredWarning(this.server, name, room))
       for (const text of [warning ?? unmeasured, await this.refuseEarlyExpiry(owner, [...payloads.values()])]) if (text !== undefined) onEvent({ kind: 'warning', text })
     }

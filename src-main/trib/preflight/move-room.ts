@@ -3,7 +3,8 @@ import type { MoveSettings } from '../mover/move-settings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
-import { keysToMeasure, refuseUncompressing, refuseWithoutRoom, roomAt, sizeOfKeys, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
+import { refuseLargerEncodings } from './encodings.ts'
+import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
 
 /** An atomic import ignores `maxmemory`, and a size is only an estimate. Above this share of the room, the target is asked key by key. */
 const SAFE_SHARE_OF_ROOM = 0.5
@@ -15,7 +16,7 @@ export async function checkRoom(target: TribNode, moves: readonly ComingMove[], 
   if ((await target.view()).myself.role === 'replica') return { obstacle: `${target.name} has little room left under maxmemory.` }
   const sizeBytes = await sizeOfMoves(moves, room, signal)
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
-  const mayGrow = (await Promise.all(moves.map(({ source }) => refuseUncompressing(source, target, room, allowsEviction === true)))).includes(true)
+  const mayGrow = (await Promise.all(moves.map(({ source }) => refuseLargerEncodings(source, target, room, allowsEviction === true)))).includes(true)
   if (room.evicts && allowsEviction !== true) {
     const warnings = await Promise.all(moves.map(({ source }) => unmeasuredWarning(source, target.name, room)))
     return { warning: warnings.find((text) => text !== undefined), obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }

@@ -7,6 +7,7 @@ import { counted } from '../transcript/counted.ts'
 import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
+import { MOST_COMPACT_BYTES } from './encodings.ts'
 import { RESERVE_BYTES, roomAt, type Room } from './room.ts'
 
 const MOST_KEYS = 20
@@ -14,7 +15,6 @@ const MOST_KEYS = 20
 const BATCHES_UNDER_WAY = 3
 /** A value in a compact encoding may take this many times the memory at a node whose limits for such encodings are lower. */
 const COMPACT_GROWTH = 10
-const MOST_COMPACT_BYTES = 128_000
 /** For keys that are larger than those so far. */
 const MARGIN = 2
 const ADVICE = '      Raise maxmemory, or allow that with --allow-eviction.'

@@ -3,7 +3,6 @@ import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleNames } from '../key-sample.ts'
 import { datasetBytes, keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
-import { settingOf } from '../node-settings.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { bytesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -111,19 +110,4 @@ export function refuseWithoutRoom(name: string, room: Room, sizeBytes: number, a
   if (room.evicts && allowsEviction) return `${lack} It will evict keys (${room.policy}).`
   const advice = room.evicts ? `It would evict keys (${room.policy}). Raise maxmemory, or allow that with --allow-eviction.` : 'Raise maxmemory, free some memory, or send it fewer keys.'
   throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, `      ${advice}`])
-}
-
-/**
- * Nothing tells how large a compressed list is where it is not compressed. It may be a hundred times its size.
- * @returns whether sizes at the source say too little
- * @throws TribRefusal TARGET_REFUSES if the target could evict for such a list; ConnectFailure
- */
-export async function refuseUncompressing(source: TribNode, target: TribNode, room: Room, allowsEviction: boolean): Promise<boolean> {
-  const [own = 0, there = 0] = (await Promise.all([source, target].map((node) => settingOf(node, 'list-compress-depth')))).map((depth) => Number(depth ?? 0))
-  if (own === 0 || (there > 0 && there <= own)) return false
-  if (!room.evicts || allowsEviction) return true
-  throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Node ${target.name} would not compress lists as ${source.name} does, and could evict keys for them (${room.policy}).`,
-    `      Set its list-compress-depth to ${own}, or allow that with --allow-eviction.`,
-  ])
 }

@@ -28,6 +28,17 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that evicts', () => {
     expectSuccess(await cluster.trib(...move, '--yes'))
   })
 
+  it.each(['set-max-intset-entries', 'set-max-listpack-entries', 'hash-max-ziplist-entries', 'zset-max-ziplist-value'])('gets no keys from a source with a much higher %s', async (setting) => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await source.call('config', 'set', setting, 100_000)
+    await fillSlots(source, [0], 10)
+    await target.call('config', 'set', 'maxmemory', '100mb', 'maxmemory-policy', 'allkeys-lru')
+    const move = ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0', '--yes']
+    expect(await cluster.trib(...move)).toMatchObject({ code: 1, stderr: expect.stringContaining(`Set its ${setting} to 100000`) })
+    await target.call('config', 'set', setting, 100_000)
+    expectSuccess(await cluster.trib(...move))
+  })
+
   it('does not take over if it has evicted keys as a replica', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4', 1, ['--repl-diskless-sync-delay', '0'])
     const replica = cluster.nodes[3]!
@@ -52,6 +63,22 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that evicts', () => {
     await owner.call('config', 'set', 'maxmemory', 0)
     expectSuccess(await cluster.trib('rollback', operation, '--yes'))
     expect(await owner.call('strlen', names[0]!)).toBe(20_000)
+  })
+
+  it('gets overwritten values back only while it has room for them', async () => {
+    const { cluster, server, from } = await withServer()
+    const [owner, names] = [cluster.nodes[0]!, namesIn(5000, 200)]
+    // Such a set takes many times the bytes of its payload once it is no intset.
+    const members = Array.from({ length: 500 }, (_, i) => i)
+    await Promise.all([...names.map((name) => owner.call('sadd', name, ...members)), fill(server, names, 'small')])
+    const operation = /trib rollback (\S+)/.exec((await cluster.trib(...from, '--live', '--replace', '--yes')).stdout)![1]!
+    await owner.call('config', 'set', 'set-max-intset-entries', 0)
+    await leaveRoom(owner, 2_000_000)
+    const { code, stderr } = await cluster.trib('rollback', operation, '--yes')
+    expect([code, stderr, await numberIn(owner, 'evicted_keys')]).toEqual([1, expect.stringContaining('would evict keys for the next ones'), 0])
+    await owner.call('config', 'set', 'maxmemory', 0)
+    expectSuccess(await cluster.trib('rollback', operation, '--yes'))
+    expect(new Set(await Promise.all(names.map((name) => owner.call('scard', name))))).toEqual(new Set([500]))
   })
 })
 
