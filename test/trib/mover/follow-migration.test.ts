@@ -119,3 +119,22 @@ describe('at the very end of its time, the 50 ms between two looks included,', (
     expect((await run(serverSaying([running('a'), failing(3, BUSY), DONE], 10 * MINUTE_MS - 50))).report.outcome).toBe('failed')
   })
 })
+
+describe('a migration that its source no longer reports', () => {
+  function follow(primaryId: string | undefined, servedRanges: [number, number][]): Promise<MigrationReport> {
+    const server = serverSaying([running('failover')])
+    const forgetting = { ...server, reports: async () => (server.asked === 0 ? server.reports(ENDS) : []) }
+    const nodeWith = (name: string, myself: object) => ({ name, view: async () => ({ myself }) })
+    const ends = { ...ENDS, source: nodeWith('source', { primaryId }), target: nodeWith('target', { slotRanges: servedRanges }) } as unknown as MigrationEnds
+    return followMigration(forgetting, ends, 'm', { onEvent: () => undefined })
+  }
+
+  it('is done if the source replicates the target, which serves all its slots', async () => {
+    expect(await follow('b', [[0, 5]])).toMatchObject({ outcome: 'success' })
+  })
+
+  it('has failed if the target lacks a slot, or the source is not its replica', async () => {
+    await expect(follow('b', [[1, 1]])).rejects.toThrow('no longer known')
+    await expect(follow(undefined, [[0, 5]])).rejects.toThrow('no longer known')
+  })
+})
