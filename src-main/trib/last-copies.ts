@@ -33,11 +33,17 @@ export interface LastCopiesQuestion {
 
 /** @throws TribRefusal NOT_EMPTY if the replica may have keys that nobody else has; ConnectFailure */
 export async function refuseLastCopies(replica: Member, question: LastCopiesQuestion): Promise<void> {
-  if ((await countLastCopies(replica, question)) === 0) return
+  const refusal = await findLastCopies(replica, question)
+  if (refusal !== undefined) throw refusal
+}
+
+/** The same, for a caller that only warns. @throws TribRefusal, ConnectFailure */
+export async function findLastCopies(replica: Member, question: LastCopiesQuestion): Promise<TribRefusal | undefined> {
+  if ((await countLastCopies(replica, question)) === 0) return undefined
   await delay(RECONNECT_MS)
   const count = await countLastCopies(replica, question)
-  if (count === 0) return
-  throw new TribRefusal('NOT_EMPTY', [
+  if (count === 0) return undefined
+  return new TribRefusal('NOT_EMPTY', [
     `[ERR] Replica ${replica.node.name} is not in sync with a master, and has ${counted(count, 'key')} more than the masters in the same slots: they may be the only copies.`,
     '      To keep them, send it SAVE, copy its RDB file into an empty folder, and run: slotscope trib restore HOST:PORT FOLDER',
     '      That leaves keys alone that the masters have. Add --replace if its values are the newer ones.',

@@ -165,6 +165,7 @@ const WARNINGS: readonly Rule[] = [
   [/^Raise cluster-node-timeout to (\d+) \(trib set-timeout\).*$/, (timeout) => `请将 cluster-node-timeout 提高到 ${timeout}（trib set-timeout），或使用 --move-big-keys 自行承担风险。`],
   [/^Node (\S+) is no longer at (\S+), where a server without cluster mode answers now\.$/, (nodeId, address) => `节点 ${nodeId} 已不在 ${address}，现在该地址上是一个未启用集群模式的服务器。`],
   [/^(\S+) cannot be kept from taking writes.*$/, (source) => `无法阻止 ${source} 接受写入，因此集群可能缺少之后的写入。`],
+  [/^(\S+) has its old settings again, but has not saved them .* has "(.+)", remove.*$/s, (node, line) => `${node} 已恢复原来的设置，但未能保存。如果其配置文件中有“${line}”，请删除该行，否则它重启后会拒绝写入。`],
   [/^(\S+) still refuses writes, since another live import .* (\d+) copies were deleted in the cluster\.$/, (source, count) => `另一次在线导入已完成切换，因此 ${source} 仍拒绝写入。请把那次导入也回滚。已删除集群中的 ${count} 个副本。`],
   [/^At the switch-over, (\S+) and its replicas rewrite.*$/, (source) => `切换时，${source} 及其副本会重写配置文件（CONFIG REWRITE），以便重启后仍拒绝写入。用户和密码会被写入这些文件并优先于 requirepass，文件也可能变为所有人可读。`],
   [/^Clients have written to keys again that are overwritten\. These values are saved in (.+)$/, (folder) => `客户端再次写入了将被覆盖的键。这些值保存在 ${folder}`],

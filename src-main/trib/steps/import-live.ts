@@ -5,7 +5,7 @@ import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
 import { LiveSource } from '../import/live/live-source.ts'
 import { switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
-import { byServer, restoreSettings } from '../import/live/source-lock.ts'
+import { byServer, restoreSettings, unlockFile } from '../import/live/source-lock.ts'
 import { SwitchOverCue } from '../import/live/switch-over-cue.ts'
 import { TakeBack } from '../import/live/take-back.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
@@ -98,8 +98,8 @@ async function openAgain(record: CopyRecord, { servers }: SourceAccess, { onEven
     const wasKept = record.isSwitched
     await withNode(address, servers, async (node) => {
       await restoreSettings(node, settings)
-      if (wasKept) await node.send(['CONFIG', 'REWRITE'])
-      onEvent({ kind: 'ok', text: `${node.name} has its old settings again.` })
+      const warning = wasKept ? await unlockFile(node) : undefined
+      onEvent(warning === undefined ? { kind: 'ok', text: `${node.name} has its old settings again.` } : { kind: 'warning', text: warning })
     }).catch((error: unknown) => missed.push(`    - ${address.host}:${address.port}: ${error instanceof Error ? error.message : String(error)}`))
   }
   if (missed.length > 0)

@@ -144,7 +144,7 @@ async function isPrimary(nodeId: string, { nodes }: StepContext): Promise<boolea
 export const forget: StepSpec<ForgetStep> = {
   async perform({ nodeId, leavingIds = [] }, context) {
     const leaving = context.nodes.members.some((member) => member.nodeId === nodeId) ? await context.nodes.get(nodeId) : undefined
-    if (leaving !== undefined) await refuseLosingNode(leaving, context).then(() => refuseServingNode(leaving))
+    if (leaving !== undefined) await refuseServingNode(leaving).then(() => refuseLosingNode(leaving, context))
     const members = context.nodes.members.filter((member) => member.nodeId !== nodeId && !leavingIds.includes(member.nodeId))
     await Promise.all(
       members.map(async (member) => {

@@ -12,6 +12,7 @@ import { databaseSizes, inEachDatabase, keyCountOf, limitToVisibleDatabase } fro
 import type { TribEvent, TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
+import { findLastCopies } from '../last-copies.ts'
 import { missingPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { countKeys } from '../mover/slot-commands.ts'
@@ -21,6 +22,7 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'
 import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
 import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
+import { unlessGone } from '../verify/holders.ts'
 import { reportCheck } from './check.ts'
 import { counted } from '../transcript/counted.ts'
 
@@ -68,12 +70,14 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     await refuseIncomplete(view)
     await refuseHiddenKeys(view, request)
     const checked = await check.finish(folder.path, folder.unfinishedKeyFiles)
-    onEvent(checkedEvent(checked))
+    const lacks = await lacksOfPrimaries(view)
+    onEvent(checkedEvent(checked, lacks.length > 0))
+    for (const text of lacks) onEvent({ kind: 'warning', text })
     const earlier = folder.keepLargerBackup()
     if (earlier !== undefined) onEvent({ kind: 'warning', text: `A node has far less data than at the earlier backup, so that one is kept in ${earlier}` })
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
-    onEvent({ kind: checked.doubtfulCount + checked.evictedCount === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })
+    onEvent({ kind: checked.doubtfulCount + checked.evictedCount + lacks.length === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })
     return { keyCount }
   } catch (error) {
     throw namedIncomplete(asRefusal(error), folder)
@@ -83,8 +87,16 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   }
 }
 
-function checkedEvent({ keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup): TribEvent {
+/** A warning for each replica that may have the only copies of keys. */
+async function lacksOfPrimaries(view: ClusterView): Promise<string[]> {
+  const replicas = view.loaded.filter(({ myself }) => myself.role === 'replica')
+  const found = await Promise.all(replicas.map((replica) => unlessGone(() => findLastCopies(replica, { keepers: primariesOf(view), isSettled: true }))))
+  return found.flatMap((refusal) => refusal?.lines.join(' ').replaceAll(/ +/g, ' ').replace('[ERR] ', '') ?? [])
+}
+
+function checkedEvent({ keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup, lacksKeysOfReplicas: boolean): TribEvent {
   const readBack = `${counted(keyCount, 'key')} in ${counted(slotCount, 'slot')} read back from the files`
+  if (lacksKeysOfReplicas) return { kind: 'warning', text: `Not fully verified: ${readBack}. Keys that only a replica has are missing.` }
   if (evictedCount > 0) return { kind: 'warning', text: `Not fully verified: ${readBack}. The servers evicted ${counted(evictedCount, 'key')} meanwhile, which may be missing.` }
   if (doubtfulCount === 0) return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
   return { kind: 'warning', text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.` }

@@ -27,6 +27,15 @@ async function cutOff(replica: TestNode): Promise<void> {
 
 for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
   describe.skipIf(isKindMissing(kind, WHAT))(`a replica of ${kind} with the only copies`, () => {
+    it('is named by a backup, which lacks them', async () => {
+      const { cluster, primary, replica } = await withReplicas(kind)
+      await cutOff(replica)
+      await primary.call('flushall')
+      const { stdout } = await cluster.trib('backup', cluster.address(1), join(cluster.journalFolder, 'backup'))
+      expect(stdout).toMatch(/Not fully verified.*\n.*may be the only copies/)
+      expect(stdout).not.toContain('[OK] Backup')
+    })
+
     it('stops what would make it drop them, until they are restored as advised', async () => {
       const { cluster, primary, replica } = await withReplicas(kind, [0, 1, 2])
       await cutOff(replica)

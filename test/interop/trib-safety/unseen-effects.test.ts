@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { leaveStrays, sizesOf, threePrimaries } from './filled-cluster.ts'
+import { withServer } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
 describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what no count of keys shows', () => {
@@ -14,6 +15,13 @@ describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what
     expectSuccess(await cluster.trib('fix', cluster.address(0), '--search-multiple-owners', '--replace', '--yes'))
     expect([await owner.call('ttl', '{b}same'), await sizesOf(owner, other)]).toEqual([-1, [2, 0]])
     expect(await owner.call('get', '{b}differs')).not.toBe('own')
+  })
+
+  it('the rollback of a live import names a source that could not save its old settings', async () => {
+    const { cluster, server, from } = await withServer()
+    const operation = /trib rollback (\S+)/.exec((await cluster.trib(...from, '--live', '--yes')).stdout)![1]!
+    await server.call('acl', 'setuser', 'default', '-config|rewrite')
+    expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('it will refuse writes after a restart')
   })
 
   it('call names a node that it could not reach', async () => {

@@ -58,6 +58,13 @@ export async function keepSettings(node: TribNode): Promise<boolean> {
   return (await node.send(['CONFIG', 'REWRITE'])).type !== 'error'
 }
 
+/** Writes the old settings into the file. @returns a warning if that may still have the lock @throws ConnectFailure */
+export async function unlockFile(node: TribNode): Promise<string | undefined> {
+  const reply = await node.send(['CONFIG', 'REWRITE'])
+  if (reply.type !== 'error' || reply.message.includes('without a config file')) return undefined
+  return `${node.name} has its old settings again, but has not saved them (${reply.message}). If its configuration file has "${LEAST_REPLICAS} ${UNREACHABLE_COUNT}", remove that line, or it will refuse writes after a restart.`
+}
+
 /** By server, in the order in which they were changed. */
 export function byServer(settings: readonly OldSetting[]): [NodeAddress, OldSetting[]][] {
   return [...Map.groupBy(settings, formatAddress)].map(([, own]) => [plain(own[0]!), own])

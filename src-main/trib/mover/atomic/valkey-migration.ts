@@ -36,8 +36,7 @@ export const valkeyMigration: AtomicServer = {
   async cancel({ source }, name) {
     const running = (await allExports({ source })).filter((report) => report.outcome === 'running')
     if (running.some((report) => report.name !== name)) return false
-    await source.send(['CLUSTER', 'CANCELSLOTMIGRATIONS'], PATIENT_MS)
-    return true
+    return (await source.send(['CLUSTER', 'CANCELSLOTMIGRATIONS'], PATIENT_MS)).type !== 'error'
   },
 }
 
