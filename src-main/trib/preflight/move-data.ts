@@ -2,6 +2,8 @@ import { refuseMissingDatabases } from '../databases.ts'
 import { librariesIfListed, notIn } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { commonDialect } from '../mover/atomic/offered-dialect.ts'
+import { librariesObstacle, replacedLibrariesText } from '../mover/atomic/sent-libraries.ts'
+import type { MoveSettings } from '../mover/move-settings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { settingOf } from '../node-settings.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -11,6 +13,7 @@ import type { TribNode } from '../trib-node.ts'
 import { refuseEarlyFieldExpiry } from './clocks.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
+import { weakerPersistenceWarning } from './persistence.ts'
 import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
 
 /** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */
@@ -35,14 +38,15 @@ export async function checkWayBack({ source, target }: ComingMove): Promise<Find
   return { warning: noWayBackWarning(source, target) }
 }
 
-/** An atomic migration of Redis loads the source's libraries at the target. That replaces those of the same name, or fails if functions clash. */
-export async function checkFunctions({ source, target, isNewcomer }: ComingMove): Promise<Finding> {
-  if (isNewcomer === true) return {}
+/** A newcomer gets its libraries before its slots. */
+export async function checkFunctions({ source, target, isNewcomer }: ComingMove, settings: MoveSettings): Promise<Finding> {
   const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
-  if (own === undefined || there === undefined) return (await commonDialect(source, target)) === 'redis' ? { obstacle: 'This user may not list function libraries, and an atomic migration may replace some.' } : {}
-  const different = notIn(own, there)
+  const different = isNewcomer === true || own === undefined || there === undefined ? [] : notIn(own, there)
   const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
-  return different.length === 0 ? {} : { warning, obstacle: warning }
+  if (different.length > 0) return { warning, obstacle: warning }
+  if ((await commonDialect(source, target)) !== 'redis') return {}
+  if (settings.migration === 'atomic' && own !== undefined && there !== undefined) return own.size === 0 ? {} : { warning: replacedLibrariesText(source, target) }
+  return { obstacle: await librariesObstacle(source, target, settings) }
 }
 
 /** A replica skips a key that it can't load, and stays connected. The next failover would lose it. */
@@ -74,16 +78,6 @@ export async function checkLastSlot(source: TribNode, moves: readonly ComingMove
   ])
 }
 
-/** A new node is easily started without the settings of the others. */
 export async function checkPersistence({ source, target }: ComingMove): Promise<Finding> {
-  const [own, there] = await Promise.all([persistenceOf(source), persistenceOf(target)])
-  if (own === undefined || there === undefined || own === there || own === 'none' || there === 'AOF') return {}
-  return { warning: `${target.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.` }
-}
-
-/** Undefined if the node doesn't tell. */
-async function persistenceOf(node: TribNode): Promise<'AOF' | 'RDB' | 'none' | undefined> {
-  const [appends, savePoints] = await Promise.all([settingOf(node, 'appendonly'), settingOf(node, 'save')])
-  if (appends === undefined || savePoints === undefined) return undefined
-  return appends === 'yes' ? 'AOF' : savePoints === '' ? 'none' : 'RDB'
+  return { warning: await weakerPersistenceWarning(source, target) }
 }

@@ -10,6 +10,7 @@ import { missedSeconds } from '../replica-age.ts'
 import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
+import { weakerPersistenceWarning } from './persistence.ts'
 import { replicationWarnings } from './replication-faults.ts'
 import { lackOfEntries } from './stream-entries.ts'
 import { divergenceOf, evictionsOf, lackOfRoom } from './successor.ts'
@@ -64,7 +65,7 @@ export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | 
   await refuseUnsyncedReplica(replica, primary, context)
   if (mode === 'plain' && primary !== undefined) {
     await refuseThreadedWrites(primary)
-    for (const text of await replicationWarnings(primary)) onEvent({ kind: 'warning', text })
+    for (const text of [...(await replicationWarnings(primary)), await weakerPersistenceWarning(primary, replica)]) if (text !== undefined) onEvent({ kind: 'warning', text })
   }
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [
     ...(primary === undefined ? [] : [await divergenceOf(replica, primary), await lackOfEntries(replica, primary), await unknownOpenSlot(replica, primary), await clockAhead(replica, primary)]),

@@ -3,27 +3,37 @@ import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
+import type { Step } from '../plan/step.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
 
 /** Their rules, by name. */
 export type Users = ReadonlyMap<Bytes, string>
 
+/** A node that gets keys of another. */
+interface Transfer {
+  readonly sourceId: string
+  readonly targetId: string
+}
+
 /** Rules that servers of different versions list differently for the same user. */
 const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|alldbs)$/
 
 /**
  * Compares the users of the nodes that join with the cluster's, those of a replica that takes over with its primary's, and those of a
- * member that gets slots with their source's.
+ * node that gets slots or keys with their source's.
  * @returns warnings
  * @throws ConnectFailure
  */
 export async function preflightUsers({ steps, nodes }: OperationPlan, view: ClusterView, access: TribAccess): Promise<string[]> {
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
   const joiningIds = new Set(steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])))
-  const newcomers = await connectAll(nodes.filter(({ nodeId }) => joiningIds.has(nodeId) && !members.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
+  const joining = nodes.filter(({ nodeId }) => joiningIds.has(nodeId) && !members.has(nodeId))
+  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), access)
   try {
-    const warnings = [...(await differentUsers(view.loaded[0]!.node, newcomers)), ...(await differentAtTargets(steps, members))]
+    const all = new Map([...members, ...joining.map(({ nodeId }, i) => [nodeId, newcomers[i]!] as const)])
+    const transfers = [...joining.map(({ nodeId }) => ({ sourceId: view.loaded[0]!.myself.nodeId, targetId: nodeId })), ...steps.flatMap(transfersOf)]
+    const warnings = await differentAtTargets(transfers, all)
     for (const step of steps) {
       // In place of a primary that is gone, any other shows which users the cluster has.
       const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId) ?? view.loaded.find(({ myself }) => myself.slotRanges.length > 0)?.node] : []
@@ -36,11 +46,16 @@ export async function preflightUsers({ steps, nodes }: OperationPlan, view: Clus
   }
 }
 
+function transfersOf(step: Step): Transfer[] {
+  if (step.do === 'move-slots') return [step]
+  return step.do === 'replicate' && step.primaryId !== step.previousId ? [{ sourceId: step.primaryId, targetId: step.nodeId }] : []
+}
+
 /** Each target is named once, as a rebalance may have many sources. */
-async function differentAtTargets(steps: OperationPlan['steps'], members: ReadonlyMap<string, TribNode>): Promise<string[]> {
-  const moves = steps.flatMap((step) => (step.do === 'move-slots' && members.has(step.sourceId) && members.has(step.targetId) ? [step] : []))
-  const found = await Promise.all(moves.map(async ({ sourceId, targetId }) => [targetId, await differentUsers(members.get(sourceId)!, [members.get(targetId)!])] as const))
-  return [...new Map(found.filter(([, warnings]) => warnings.length > 0)).values()].flat()
+async function differentAtTargets(transfers: readonly Transfer[], nodes: ReadonlyMap<string, TribNode>): Promise<string[]> {
+  const known = transfers.filter(({ sourceId, targetId }) => nodes.has(sourceId) && nodes.has(targetId))
+  const found = await Promise.all(known.map(async ({ sourceId, targetId }) => [targetId, await differentUsers(nodes.get(sourceId)!, [nodes.get(targetId)!])] as const))
+  return [...Map.groupBy(found.filter(([, warnings]) => warnings.length > 0), ([targetId]) => targetId).values()].flatMap(([first]) => first![1])
 }
 
 /** A node that has always been a primary never needed to log in at another. */

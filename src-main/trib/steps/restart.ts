@@ -5,6 +5,7 @@ import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { RestartStep } from '../plan/step.ts'
+import { isWeaker, persistenceOf, type Persistence } from '../preflight/persistence.ts'
 import { changedUsers, loginOf, usersOf, type Users } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
@@ -25,10 +26,12 @@ export const restart: StepSpec<RestartStep> = {
     const isDue = node !== undefined && (await runIdOf(node)) === step.runId
     const users = isDue ? await usersOf(node) : undefined
     const release = isDue ? (await serverFacts(node)).release : undefined
+    const persistence = isDue ? await persistenceOf(node) : undefined
     const divergence = isDue ? await askForRestart(step, node, context) : undefined
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
     await divergence?.refuseKeptData()
     await context.verification?.refuseMissingKeys()
+    if (persistence !== undefined) await doubtLostPersistence(await context.nodes.get(nodeId), persistence, context)
     if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, release, context)
     else if (step.userNames !== undefined) await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
   },
@@ -74,6 +77,10 @@ async function refuseDroppingStrays(node: TribNode, context: StepContext): Promi
   const strayCount = strayCountOf(keys, keys.myself)
   if (strayCount === 0) return
   throw new TribRefusal('NEEDS_FIX', [`[ERR] Node ${node.name} has ${strayCount} key(s) of slots that it does not serve. It may delete them when it starts.`, '      slotscope trib fix brings them to their owners first.'])
+}
+
+async function doubtLostPersistence(node: TribNode, former: Persistence, { verification }: StepContext): Promise<void> {
+  if (isWeaker(await persistenceOf(node), former)) verification?.doubtForGood(`${node.name} has kept no ${former} file since its restart. Was that setting not in its configuration file?`)
 }
 
 /** Users that were set at run time and never saved end with their process. The other nodes still have them. */

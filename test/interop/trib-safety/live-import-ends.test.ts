@@ -42,6 +42,18 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect(await cluster.nodes[0]!.call('fcall', 'app', 0)).toBe('newer')
   })
 
+  it('names a changed copy that stays although the source has deleted its key', async () => {
+    const { cluster, server, live } = await withServer()
+    await server.call('pfadd', '{b}', 1, 2, 3)
+    const running = live()
+    await running.says('now follows')
+    await cluster.nodes[0]!.call('pfcount', '{b}')
+    await server.call('del', '{b}')
+    await running.says('They stay there: {b}')
+    await running.end('SIGINT')
+    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain('Not fully verified')
+  })
+
   it('is not called verified if a node has come back with keys that were deleted', async () => {
     const { cluster, server, live } = await withServer()
     const owner = cluster.nodes[0]!

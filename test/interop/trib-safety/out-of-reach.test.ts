@@ -129,6 +129,14 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
     expect((await reshard()).stdout).toContain(`ACL users differ between ${cluster.address(1)} and ${cluster.address(0)}: app.`)
   })
 
+  it('is named if it joins and lacks a user of a primary that is not the seed', async () => {
+    const { cluster, target } = await threePrimaries('redis-7.4', 1)
+    await target.call('acl', 'setuser', 'app', 'on', '>secret', '~*', '+@read')
+    for (const args of [['grow', cluster.address(0), cluster.address(3)], ['add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[1]!]]) {
+      expect((await cluster.trib(...args, '--dry-run')).stdout).toContain(`ACL users differ between ${cluster.address(3)} and ${cluster.address(1)}: app.`)
+    }
+  })
+
   it('has a link that is down if its primary asks it for a password', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4', 1)
     expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))

@@ -194,7 +194,7 @@ describe.skipIf((['redis-7.4', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const).s
     await Promise.all(namesIn(100, 1000).map((name) => source.call('set', name, 1)))
     const fields = Array.from({ length: 600 }, (_, i) => [`f${i}`, i]).flat()
     for (const [node, tag] of [[source, 'b'], [outside, 'c'], [later, 'c']] as const) {
-      await node.call('config', 'set', 'hash-max-listpack-entries', 1000)
+      await node.call('config', 'set', 'hash-max-listpack-entries', 700)
       await Promise.all(Array.from({ length: 300 }, (_, i) => node.call('hset', `{${tag}}${node.port}:${i}`, ...fields)))
     }
     for (const args of [['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-99,3300'], ['import', cluster.address(0), '--from', `127.0.0.1:${outside.port}`], ['import', cluster.address(0), '--from', `127.0.0.1:${later.port}`, '--live']]) {

@@ -20,7 +20,7 @@ import type { TribNode } from '../../trib-node.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { LiveSource } from './live-source.ts'
-import { lostWritesWarning } from './live-words.ts'
+import { keptCopiesWarning, lostWritesWarning } from './live-words.ts'
 import { mayBeStream, readCopies, type SourceKey } from './read-copies.ts'
 
 /** So many batches are on their way at a time: one is read while others are written. */
@@ -275,6 +275,8 @@ export class LiveCopier {
       if (outcome?.kind === 'elsewhere') this.later.push(key)
       else if (outcome !== undefined) gone.push(key)
     }
+    const kept = gone.filter((key) => outcomes.get(key)?.kind === 'taken')
+    if (kept.length > 0) context.verification?.doubtForGood(keptCopiesWarning(source.name, kept))
     record.gone(gone)
   }
 

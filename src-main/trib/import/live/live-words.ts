@@ -20,6 +20,10 @@ export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   ]
 }
 
+export function keptCopiesWarning(source: string, keys: readonly Bytes[]): string {
+  return `${source} no longer has ${counted(keys.length, 'key')} that clients have changed in the cluster, as even PFCOUNT and SORT do. They stay there: ${namesOf(keys, keys.length)}`
+}
+
 export function lostWritesWarning(source: string): string {
   return `${source} may have lost writes in a restart, a flush or a failover.`
 }

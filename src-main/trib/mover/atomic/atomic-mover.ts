@@ -16,6 +16,7 @@ import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
 import { cancelDeadExports } from './dead-exports.ts'
 import { ATOMIC_SERVERS } from './offered-dialect.ts'
+import { librariesObstacle } from './sent-libraries.ts'
 import { lostWritesText, UnsafeWrites, type UnsafeWrite } from './unsafe-writes.ts'
 
 const POLL_MS = 50
@@ -53,12 +54,14 @@ export class AtomicMover {
   private readonly context: StepContext
   /** The source changes in a failover. */
   private ends: MigrationEnds
+  private readonly dialect: AtomicDialect
   private readonly server: AtomicServer
 
   private constructor(move: SlotMove, context: StepContext, ends: MigrationEnds, dialect: AtomicDialect) {
     this.move = move
     this.context = context
     this.ends = ends
+    this.dialect = dialect
     this.server = ATOMIC_SERVERS[dialect]
   }
 
@@ -117,6 +120,8 @@ export class AtomicMover {
    */
   private async migrate(job: Job): Promise<Bytes | undefined> {
     for (;;) {
+      const obstacle = this.dialect === 'redis' ? await librariesObstacle(this.ends.source, this.ends.target, this.context.settings) : undefined
+      if (obstacle !== undefined) return obstacle
       const writes = await UnsafeWrites.watch(this.ends.source)
       const begun = await this.begin(job)
       if ('refusal' in begun) return begun.refusal

@@ -1,0 +1,21 @@
+import { settingOf } from '../node-settings.ts'
+import type { TribNode } from '../trib-node.ts'
+
+export type Persistence = 'AOF' | 'RDB' | 'none'
+
+/** Undefined if the node doesn't tell. @throws ConnectFailure */
+export async function persistenceOf(node: TribNode): Promise<Persistence | undefined> {
+  const [appends, savePoints] = await Promise.all([settingOf(node, 'appendonly'), settingOf(node, 'save')])
+  if (appends === undefined || savePoints === undefined) return undefined
+  return appends === 'yes' ? 'AOF' : savePoints === '' ? 'none' : 'RDB'
+}
+
+export function isWeaker(persistence: Persistence | undefined, former: Persistence | undefined): boolean {
+  return persistence !== undefined && former !== undefined && persistence !== former && former !== 'none' && persistence !== 'AOF'
+}
+
+/** A new node or a replica is easily started without the settings of the others. @throws ConnectFailure */
+export async function weakerPersistenceWarning(holder: TribNode, receiver: TribNode): Promise<string | undefined> {
+  const [own, there] = await Promise.all([persistenceOf(holder), persistenceOf(receiver)])
+  return isWeaker(there, own) ? `${receiver.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.` : undefined
+}
