@@ -113,6 +113,7 @@ const WARNINGS: readonly Rule[] = [
   [/^(\S+) has not waited for its master\..*$/, (node) => `${node} 没有等待它的主节点。它尚未收到的写入已经丢失，其中修改了值的写入无法通过计数发现。`],
   [/^The cluster has other values than before the import for (\d+) keys?\..*$/, (count) => `集群中有 ${count} 个键的值与导入前不同。它们可能是客户端写入的，因此予以保留。`],
   [/^The cluster has (\d+) keys? more than (\S+)\. One of.*$/, (count, source) => `集群比 ${source} 多 ${count} 个键。期间有主节点重启或被替换，已删除的键可能又出现了。`],
+  [/^The source no longer has function library (\S+)\. It may.*$/, (name) => `源服务器上已没有函数库 ${name}。它可能是丢失的，因此集群中的副本保留。如果它是被删除的，请向所有主节点发送 FUNCTION DELETE。`],
   [/^The source no longer has this code of function library (\S+)\. The cluster's copy is saved in (.+), and then.*$/, (name, folder) => `源服务器上函数库 ${name} 已不是这份代码。集群中的副本先保存到 ${folder}，再与源保持一致。`],
   [/^Left out: (\d+) keys? whose fields have all expired.*$/, (count) => `已跳过 ${count} 个哈希：它们的字段在备份之后全部过期。哈希字段的过期时间不会重新计算。`],
   [/^This user may not run (\S+) at (\S+), which MIGRATE.*$/s, (command, node) => `此用户无权在 ${node} 上执行 ${command}，而 MIGRATE 需要它。请使用有此权限的用户。`],

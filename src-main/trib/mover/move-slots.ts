@@ -1,10 +1,12 @@
 import { readSettledKeys, strayCountOf } from '../node-keys.ts'
+import { savingOnlyLibraries } from '../only-libraries.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { refuseThreadedWrites } from '../preflight/threaded-writes.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
+import { reachable } from '../verify/holders.ts'
 import { AtomicMover } from './atomic/atomic-mover.ts'
 import { chooseWay } from './move-way.ts'
 import { MsetexCalls } from './msetex-calls.ts'
@@ -19,7 +21,12 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
   if (move.slots.length === 0) return
   if (context.moveRefusal !== undefined) throw context.moveRefusal
   const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
-  await refuseLosingStrays(move, source, context)
+  if (!(await takesLastSlot(move, source))) return moveBetween(move, source, target, context)
+  await refuseLosingStrays(source, context)
+  await savingOnlyLibraries(source, () => otherPrimaries(source, context), context, () => moveBetween(move, source, target, context))
+}
+
+async function moveBetween(move: SlotMove, source: TribNode, target: TribNode, context: StepContext): Promise<void> {
   await waitUntilReady(move, context)
   const { way, why } = await chooseWay(move, source, target, context.settings, context.keyByKey)
   if (way !== 'keys') {
@@ -33,16 +40,23 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
   await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))
 }
 
+async function otherPrimaries(source: TribNode, { nodes }: StepContext): Promise<TribNode[]> {
+  const members = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
+  return members.filter(({ node, myself }) => node !== source && myself.slotRanges.length > 0).map(({ node }) => node)
+}
+
+async function takesLastSlot(move: SlotMove, source: TribNode): Promise<boolean> {
+  const leaving = new Set(move.slots)
+  const owned = slotsOf((await source.view()).myself.slotRanges)
+  return owned.length > 0 && owned.every((slot) => leaving.has(slot))
+}
+
 /**
  * Refuses to take the last slot from a primary that has keys of other slots. It would become a replica of the receiver
  * (cluster-allow-replica-migration) and drop everything it has, including keys of slots that it never served.
  * @throws TribRefusal NEEDS_FIX
  */
-async function refuseLosingStrays(move: SlotMove, source: TribNode, context: StepContext): Promise<void> {
-  const { myself } = await source.view()
-  const leaving = new Set(move.slots)
-  const owned = slotsOf(myself.slotRanges)
-  if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return
+async function refuseLosingStrays(source: TribNode, context: StepContext): Promise<void> {
   const keys = await readSettledKeys(source, context)
   // Keys of slots that it imports would be lost as well.
   const strayCount = strayCountOf(keys, { ...keys.myself, importing: [] })

@@ -88,7 +88,11 @@ export const replicate: StepSpec<ReplicateStep> = {
     const { nodes } = context
     const node = await nodes.get(nodeId)
     const { myself } = await node.view()
-    if (myself.primaryId !== primaryId) return `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
+    if (myself.primaryId !== primaryId) {
+      // The shard may have failed over since.
+      const presentId = await presentPrimary(primaryId, context)
+      return presentId === (myself.primaryId ?? nodeId) ? undefined : `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
+    }
     if (waitsForSync === true) await refuseUnsyncedReplica(node, await nodes.get(primaryId), context)
     return undefined
   },

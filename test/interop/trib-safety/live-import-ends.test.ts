@@ -42,6 +42,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect(await cluster.nodes[0]!.call('fcall', 'app', 0)).toBe('newer')
   })
 
+  it('names its copy of a library that the source has lost while it was stopped', async () => {
+    const { cluster, server, live } = await withServer()
+    await server.call('function', 'load', library('copied'))
+    const running = live()
+    await running.says('now follows')
+    await running.end('SIGINT')
+    await server.call('function', 'delete', 'app')
+    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain('no longer has function library app')
+  })
+
   it('names a changed copy that stays although the source has deleted its key', async () => {
     const { cluster, server, live } = await withServer()
     await server.call('pfadd', '{b}', 1, 2, 3)

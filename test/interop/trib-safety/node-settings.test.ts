@@ -16,10 +16,20 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT))('a function library', () => {
     for (const node of cluster.nodes) await node.call('function', 'load', library('old'))
     await fillSlots(source, Array.from({ length: 100 }, (_, slot) => slot), 1)
     const moving = cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-999', '--yes')
-    await until('a slot has moved', async () => Number(await target.call('cluster', 'countkeysinslot', 0)) + Number(await target.call('dbsize')) > 0, 30_000)
+    await until('a slot has moved', async () => Number(await target.call('dbsize')) > 0, 30_000)
     await target.call('function', 'load', 'replace', library('new'))
     expectSuccess(await moving)
     expect([await target.call('fcall', 'app', 0), await target.call('cluster', 'migration', 'status', 'all')]).toEqual(['new', []])
+  })
+
+  it('is saved if it is loaded at a primary while that is drained', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8', 0, ['--repl-diskless-sync-delay', '0'])
+    await fillSlots(source, [0, 1, 2, 3], 100)
+    const moving = cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-5460', '--throttle', '100', '--yes')
+    await until('a key has moved', async () => Number(await target.call('dbsize')) > 0, 30_000)
+    await source.call('function', 'load', library('late'))
+    expectSuccess(await cluster.trib('restore', cluster.address(1), /restore HOST:PORT (\S+)/.exec((await moving).stdout)![1]!))
+    expect(await target.call('fcall', 'app', 0)).toBe('late')
   })
 
   it('is warned of where an atomic migration is asked for', async () => {

@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { isKindMissing, type ServerKind } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
+import { ImportProcess } from '../live-import/import-process.ts'
 import { TribCluster } from '../trib-cluster.ts'
+import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { expectServed, expectSuccess, fillSlots, keysOfSlots, openSlots, slotRun, startMove, unfinished } from './move-lab.ts'
 
 /** Two seconds are promised. A busy machine gets more; the keys that are left would take many minutes at these throttles. */
@@ -68,4 +70,17 @@ describe.skipIf(!has('valkey-8', 'valkey-9'))('a move to a newer server, which a
     expectSuccess(await cluster.trib('resume', await unfinished(cluster), ...UNTHROTTLED))
     await expectServed(cluster.nodes[1]!, slots, 1000)
   })
+})
+
+it.skipIf(isKindMissing('redis-7.4', 'a new shard that fails over'))('a stopped grow is resumed after its new shard has failed over', async () => {
+  const { cluster, source } = await threePrimaries('redis-7.4', 2, ['--repl-diskless-sync-delay', '0'])
+  await fillSlots(source, Array.from({ length: 300 }, (_, slot) => slot), 1)
+  const growing = new ImportProcess(['grow', cluster.address(0), cluster.address(3), cluster.address(4), '--replicas', '1', '--throttle', '50', '--yes'], cluster.journalFolder)
+  const replica = cluster.nodes[4]!
+  await until('the replica has keys', async () => Number(await replica.call('dbsize')) > 20, 60_000)
+  await growing.end('SIGINT')
+  await replica.call('cluster', 'failover', 'takeover')
+  await until('its primary follows it', async () => (await cluster.nodes[3]!.text('info', 'replication')).includes('master_link_status:up'), 30_000)
+  expectSuccess(await cluster.trib('resume', growing.operation!, '--throttle', '10000', '--yes'))
+  expect((await sizesOf(...cluster.nodes.slice(0, 3), replica)).reduce((sum, size) => sum + size)).toBe(300)
 })

@@ -21,6 +21,7 @@ export class LiveLibraries {
   private readonly context: StepContext
   private readonly replace: boolean
   private readonly saved = new Set<string>()
+  private readonly left = new Set<Bytes>()
   private last: Libraries | undefined
 
   constructor(record: CopyRecord, context: StepContext, replace: boolean) {
@@ -87,8 +88,15 @@ export class LiveLibraries {
       // A node that lists none gets none either, and that is warned of.
       const going = 'refusal' in present ? [] : [...present].filter(([name, code]) => this.isOwn(name, code) && (isDeleted(name) || isSetBack(name, code)))
       for (const library of going) this.save(library)
+      for (const [name, code] of 'refusal' in present ? [] : present) if (this.isOwn(name, code) && !wanted.has(name) && !isDeleted(name)) this.tellLeft(name)
       for (const [name] of going) if (isDeleted(name)) await node.run(['FUNCTION', 'DELETE', name])
     }
+  }
+
+  private tellLeft(name: Bytes): void {
+    if (this.left.has(name)) return
+    this.left.add(name)
+    this.context.onEvent({ kind: 'warning', text: `The source no longer has function library ${name}. It may have lost it, so the cluster's copy stays. If it was deleted, send FUNCTION DELETE to all primaries.` })
   }
 
   private save([name, code]: NamedCode): void {
