@@ -12,8 +12,10 @@ import { readNodeKeys } from '../node-keys.ts'
 import { settingOf } from '../node-settings.ts'
 import { serverFacts } from '../server-facts.ts'
 import { durationText } from '../transcript/lines.ts'
+import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
+import { streamWithPendingEntries } from './stream-entries.ts'
 import { refuseWithoutDisk, replicasToWrite } from './takes-writes.ts'
 import { refuseThreadedWrites, threadedWritesObstacle } from './threaded-writes.ts'
 
@@ -63,6 +65,14 @@ export async function checkUnsafeWrites(source: TribNode, { migration }: MoveSet
   if (write === undefined) return {}
   const fact = `Clients send ${write.command} to ${source.name}, which an atomic migration may drop.`
   return migration === 'atomic' && !write.isDropped ? { warning: fact } : { obstacle: fact }
+}
+
+/** An atomic migration sends a stream as commands, and XCLAIM drops a pending entry whose message was deleted. */
+export async function checkPendingEntries(source: TribNode, moves: readonly ComingMove[], { migration }: MoveSettings): Promise<Finding> {
+  const key = await streamWithPendingEntries(source, new Set(moves.flatMap(({ slots }) => slots)))
+  if (key === undefined) return {}
+  const fact = `Stream ${keyText(key)} has pending entries, and an atomic migration drops those whose message was deleted.`
+  return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
 }
 
 /** Valkey leaves slots that it is importing out of an AOF without an RDB preamble, if that is rewritten meanwhile. */

@@ -4,7 +4,7 @@ import { whyAskedForKeys } from '../mover/move-way.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
 import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { checkFields, checkFunctions, checkLastSlot, checkPersistence, checkReplicas, checkTypes, checkWayBack } from './move-data.ts'
-import { checkAof, checkClocks, checkCommands, checkDatabases, checkMsetex, checkSourceReplicas, checkThreads, checkTotal, checkUnsafeWrites, checkVersion, checkWrites } from './move-method.ts'
+import { checkAof, checkClocks, checkCommands, checkDatabases, checkMsetex, checkPendingEntries, checkSourceReplicas, checkThreads, checkTotal, checkUnsafeWrites, checkVersion, checkWrites } from './move-method.ts'
 import { checkReplicaRoom, checkRoom } from './move-room.ts'
 
 /** What the preflight found that is no reason to refuse. */
@@ -34,7 +34,9 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
   for (const [source, own] of Map.groupBy(moves, (move) => move.source)) take(own, await checkLastSlot(source, own))
   await Promise.all([...Map.groupBy(moves, (move) => move.source)].map(async ([source, own]) => {
     const areAtomic = await Promise.all(own.map(async (move) => !move.slots.some((slot) => keyByKey.has(slot)) && (await mayGoAtomically(move, settings))))
-    if (areAtomic.includes(true)) take(own, await checkUnsafeWrites(source, settings))
+    if (!areAtomic.includes(true)) return
+    take(own, await checkUnsafeWrites(source, settings))
+    take(own, await checkPendingEntries(source, own, settings))
   }))
   for (const move of moves) if (move.slots.some((slot) => keyByKey.has(slot)) && (await mayGoAtomically(move, settings))) await refuseWithoutRights(move)
   return { keyByKey, warnings: [...warnings] }

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { countCalls } from '../command-calls.ts'
@@ -50,6 +51,20 @@ async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promis
 /** No counter shows a command's options, so the streams are asked. */
 async function idempotentStreams(node: TribNode): Promise<Bytes[]> {
   if (((await serverFacts(node)).redisVersion ?? 0) < IDMP_SINCE || (await countCalls(node, 'xadd')) === 0) return []
+  const keys = await someStreams(node)
+  const infos = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
+  return keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
+}
+
+/** A stream of these slots whose consumers have not acknowledged all entries, if one is found. @throws ConnectFailure */
+export async function streamWithPendingEntries(node: TribNode, slots: ReadonlySet<number>): Promise<Bytes | undefined> {
+  const keys = (await someStreams(node)).filter((key) => slots.has(keySlot(key)))
+  const replies = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'GROUPS', key]))
+  return keys.find((_, i) => replyItems(replies[i]!)?.some((group) => numberIn(group, 'pending') > 0))
+}
+
+/** A bounded search, which finds none if this user may not scan. */
+async function someStreams(node: TribNode): Promise<Bytes[]> {
   const keys: Bytes[] = []
   let cursor = '0'
   let scanCount = 0
@@ -58,8 +73,7 @@ async function idempotentStreams(node: TribNode): Promise<Bytes[]> {
     keys.push(...(replyItems(found) ?? []).flatMap((key) => replyBytes(key) ?? []))
     cursor = replyBytes(next) ?? '0'
   } while (cursor !== '0' && ++scanCount < MOST_SCANS && keys.length < MOST_STREAMS)
-  const infos = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
-  return keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
+  return keys
 }
 
 function numberIn(info: RespValue, name: string): number {

@@ -126,7 +126,7 @@ describe('a migration that its source no longer reports', () => {
     const forgetting = { ...server, reports: async () => (server.asked === 0 ? server.reports(ENDS) : []) }
     const nodeWith = (name: string, myself: object) => ({ name, view: async () => ({ myself }) })
     const ends = { ...ENDS, source: nodeWith('source', { primaryId }), target: nodeWith('target', { slotRanges: servedRanges }) } as unknown as MigrationEnds
-    return followMigration(forgetting, ends, 'm', { onEvent: () => undefined })
+    return followMigration(forgetting, ends, 'm', { onEvent: () => undefined, signal: undefined })
   }
 
   it('is done if the source replicates the target, which serves all its slots', async () => {
