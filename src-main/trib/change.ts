@@ -25,6 +25,7 @@ import { refuseEndangeredCopies } from './preflight/replica-copies.ts'
 import { fullNodeWarning } from './preflight/room.ts'
 import { restartWarnings } from './preflight/replication-faults.ts'
 import { tooFewReplicasWarnings } from './preflight/takes-writes.ts'
+import { leavingPersistenceWarnings } from './preflight/persistence.ts'
 import { preflightUsers } from './preflight/users.ts'
 import { announceEstimates } from './preview.ts'
 import { TribRefusal } from './refusal.ts'
@@ -204,7 +205,9 @@ async function preflightMembers(plan: OperationPlan, view: ClusterView, request:
   await refuseEndangeredCopies(plan, view.loaded, true)
   await refuseMovingOntoCopies(plan, view, request)
   await preflightNewPrimaries(plan, view, request)
-  for (const text of [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request)), ...(await tooFewReplicasWarnings(plan, view.loaded)), ...(await restartWarnings(plan, view.loaded))]) request.onEvent({ kind: 'warning', text })
+  const warnings = [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]
+  for (const ask of [tooFewReplicasWarnings, leavingPersistenceWarnings, restartWarnings]) warnings.push(...(await ask(plan, view.loaded)))
+  for (const text of warnings) request.onEvent({ kind: 'warning', text })
 }
 
 async function preflightNewPrimaries({ nodes, steps }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {

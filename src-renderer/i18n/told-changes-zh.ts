@@ -146,6 +146,7 @@ const WARNINGS: readonly Rule[] = [
   [/^Clients send (\S+) to (\S+), which an atomic migration may drop\.$/, (command, node) => `客户端正在向 ${node} 发送 ${command}，而原子迁移可能会丢弃它的写入。`],
   [/^Clients have sent VADD to (\S+)\. An atomic.*$/, (node) => `客户端曾向 ${node} 发送 VADD。原子迁移会丢弃对已有元素的修改，带有 CAS 时还可能导致崩溃。`],
   [/^Stream (.+) has pending entries, and an atomic migration.*$/s, (key) => `流 ${key} 有待确认的条目，原子迁移会丢弃其中消息已被删除的条目。`],
+  [/^(\S+) is the only node of its shard that keeps an (AOF|RDB) file\.$/, (node, file) => `${node} 是其分片中唯一保存 ${file} 文件的节点。`],
   [/^An atomic migration loads the function libraries of (\S+) at (\S+), .*$/, (source, target) => `原子迁移会把 ${source} 的函数库加载到 ${target}，覆盖期间在那里部署的代码。`],
   [/^(\S+) has kept no (AOF|RDB) file since its restart.*$/, (node, file) => `${node} 重启后不再保存 ${file} 文件。该设置是否没有写入配置文件？`],
   [/^(\S+) no longer has (\d+) keys? that clients have changed in the cluster.* They stay there: (.+)$/s, (source, count, names) => `${source} 上已没有 ${count} 个键，但客户端在集群中改动过它们（PFCOUNT 和 SORT 也算改动），因此它们留在集群中：${names}`],

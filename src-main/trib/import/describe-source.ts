@@ -8,8 +8,10 @@ import type { MoveSettings } from '../mover/move-settings.ts'
 import type { SourcePlace } from '../plan/step.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
 import { refuseWithoutSelect } from '../preflight/key-rights.ts'
+import { weakerPersistenceWarning } from '../preflight/persistence.ts'
 import { noWayBackWarning, refusesDumpsOf } from '../preflight/readable.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
+import { differentUsers } from '../preflight/users.ts'
 import { counted } from '../transcript/counted.ts'
 import type { TribAccess, TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
@@ -31,6 +33,13 @@ async function warnOfDatabases(node: TribNode, onEvent: TribListener, stats: Rea
 
 async function warnOfNoWayBack(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
   for (const owner of owners) if (await refusesDumpsOf(source, owner)) return onEvent({ kind: 'warning', text: noWayBackWarning(source, owner) })
+}
+
+/** Each kind of difference is named once. */
+async function warnOfSettings(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
+  const persistence = (await Promise.all(owners.map((owner) => weakerPersistenceWarning(source, owner)))).find((text) => text !== undefined)
+  const [users] = await differentUsers(source, owners)
+  for (const text of [persistence, users]) if (text !== undefined) onEvent({ kind: 'warning', text })
 }
 
 async function refuseUnfitForMigrate(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
@@ -74,6 +83,7 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
     await incoming.refuseUnfit(node.name, { settings, onEvent })
     const full = await fullNodeWarning(node)
     if (full !== undefined) onEvent({ kind: 'warning', text: full })
+    await warnOfSettings(node, owners.nodes, onEvent)
     if (isMove === true) await warnOfNoWayBack(node, owners.nodes, onEvent)
     await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
     const overwrittenCount = replace ? incoming.presentCount : 0

@@ -1,5 +1,8 @@
+import type { LoadedNode } from '../cluster-view.ts'
 import { settingOf } from '../node-settings.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { TribNode } from '../trib-node.ts'
+import { leavingIdsOf } from './takes-writes.ts'
 
 export type Persistence = 'AOF' | 'RDB' | 'none'
 
@@ -18,4 +21,17 @@ export function isWeaker(persistence: Persistence | undefined, former: Persisten
 export async function weakerPersistenceWarning(holder: TribNode, receiver: TribNode): Promise<string | undefined> {
   const [own, there] = await Promise.all([persistenceOf(holder), persistenceOf(receiver)])
   return isWeaker(there, own) ? `${receiver.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.` : undefined
+}
+
+/** Some shards leave persistence to a replica. @throws ConnectFailure */
+export async function leavingPersistenceWarnings({ steps }: Pick<OperationPlan, 'steps'>, members: readonly LoadedNode[]): Promise<string[]> {
+  const leavingIds = leavingIdsOf(steps)
+  const warnings: string[] = []
+  for (const { node, myself: { nodeId, primaryId } } of members) {
+    if (!leavingIds.has(nodeId) || primaryId === undefined || leavingIds.has(primaryId)) continue
+    const staying = members.filter(({ myself }) => (myself.primaryId ?? myself.nodeId) === primaryId && !leavingIds.has(myself.nodeId))
+    const [own, ...others] = await Promise.all([node, ...staying.map((member) => member.node)].map(persistenceOf))
+    if (others.length > 0 && others.every((other) => isWeaker(other, own))) warnings.push(`${node.name} is the only node of its shard that keeps an ${own} file.`)
+  }
+  return warnings
 }

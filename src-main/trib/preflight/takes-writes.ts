@@ -46,7 +46,7 @@ export async function replicasToWrite(node: TribNode): Promise<ReplicaNeed | und
 
 /** Warns of primaries that keep their slots, and will lack the replicas that they need to take writes. @throws ConnectFailure */
 export async function tooFewReplicasWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<string[]> {
-  const leavingIds = new Set(steps.flatMap((step) => (step.do === 'forget' || (step.do === 'replicate' && step.primaryId !== step.previousId) ? [step.nodeId] : [])))
+  const leavingIds = leavingIdsOf(steps)
   const pausingIds = new Set(steps.flatMap((step) => (step.do === 'restart' ? [step.nodeId] : [])))
   const warnings: string[] = []
   for (const { node, myself: { nodeId, slotRanges } } of members) {
@@ -60,4 +60,9 @@ export async function tooFewReplicasWarnings({ steps }: OperationPlan, members: 
     else warnings.push(`The shard of ${node.name} will refuse writes ${when}: min-replicas-to-write is ${needs.neededCount}.`)
   }
   return warnings
+}
+
+/** The nodes that leave their shard in these steps. */
+export function leavingIdsOf(steps: OperationPlan['steps']): Set<string> {
+  return new Set(steps.flatMap((step) => (step.do === 'forget' || (step.do === 'replicate' && step.primaryId !== step.previousId) ? [step.nodeId] : [])))
 }

@@ -5,6 +5,7 @@ import { until } from '../../support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { threePrimaries } from './filled-cluster.ts'
+import { withServer } from './import-lab.ts'
 import { expectSuccess, fillSlots } from './move-lab.ts'
 
 const WHAT = 'what each node has for itself'
@@ -51,6 +52,21 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an AOF', () => {
     const cluster = await withReplicas()
     await cluster.nodes[0]!.call('config', 'set', 'appendonly', 'yes')
     expect((await cluster.trib('failover', cluster.address(3), '--dry-run')).stdout).toContain(`${cluster.address(3)} keeps no AOF file`)
+  })
+
+  it('is named if only a replica that leaves has one', async () => {
+    const cluster = await withReplicas()
+    const plan = async (): Promise<string> => (await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!, '--dry-run')).stdout
+    expect(await plan()).not.toContain('only node of its shard')
+    await cluster.nodes[3]!.call('config', 'set', 'appendonly', 'yes')
+    expect(await plan()).toContain('only node of its shard that keeps an AOF file')
+  })
+
+  it('is missed in a cluster that imports keys, like the users of their source', async () => {
+    const { cluster, server, from } = await withServer()
+    await server.call('config', 'set', 'appendonly', 'yes')
+    await server.call('acl', 'setuser', 'app', 'on', '>secret', '~app:*', '+@read')
+    expect((await cluster.trib(...from, '--dry-run')).stdout).toMatch(/keeps no AOF file[^]*ACL users differ.*: app\./)
   })
 
   it('is missed at a node that comes back without it', async () => {
