@@ -23,11 +23,16 @@ export function missingPrimaries(view: Nodes): MissingNode[] {
   return view.missing.filter(({ line }) => line.role === 'primary' && (line.slotRanges.length > 0 || targetIds.has(line.nodeId)))
 }
 
-/** Primaries with slots that the seed has forgotten. A replica cannot forget its own. */
-export function forgottenPrimaries({ loaded, missing }: Nodes): MissingNode[] {
+/** Primaries with slots that the seed has forgotten, and other nodes know. */
+export function unlistedPrimaries({ loaded, missing }: Nodes): MissingNode[] {
   const knownIds = new Set([...loaded.map(({ myself }) => myself.nodeId), ...missing.map(({ line }) => line.nodeId)])
-  const forgotten = loaded.flatMap(({ myself, lines }) => lines.filter(({ nodeId, slotRanges }) => nodeId === myself.primaryId && !knownIds.has(nodeId) && slotRanges.length > 0))
-  return [...new Map(forgotten.map((line) => [line.nodeId, { line, failure: undefined }])).values()]
+  const unlisted = loaded.flatMap(({ lines }) => lines.filter(({ nodeId, slotRanges }) => !knownIds.has(nodeId) && slotRanges.length > 0))
+  return [...new Map(unlisted.map((line) => [line.nodeId, { line, failure: undefined }])).values()]
+}
+
+/** Those of them that have a replica, which cannot forget its own primary. */
+export function forgottenPrimaries(view: Nodes): MissingNode[] {
+  return unlistedPrimaries(view).filter(({ line }) => view.loaded.some(({ myself }) => myself.primaryId === line.nodeId))
 }
 
 /** Whether a node that we can't ask is still there for the cluster and its clients. */

@@ -60,10 +60,12 @@ function withSourceAdvice(error: unknown, session: TribSession): unknown {
 }
 
 /** As in redis-cli, a user name without a password does not log in. Where `default` needs none, the work is then done with its rights. */
-function warnOfUnusedUsers({ args: { options }, access, sourceAccess }: TribSession, console: TribConsole): void {
+function warnOfUnusedUsers({ args: { options }, access, sourceAccess, sentinelAccess }: TribSession, console: TribConsole): void {
   const [user, sourceUser] = [options.get('user'), options.get('from-user')]
   if (user !== undefined && access.credentials === undefined) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(user)}`))
   if (sourceUser !== undefined && sourceAccess.credentials === undefined) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(sourceUser, '--from-pass')}`))
+  const sentinelUser = options.get('from-sentinel-user')
+  if (sentinelUser !== undefined && sentinelAccess.credentials?.username !== sentinelUser) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(sentinelUser, '--from-sentinel-pass')}`))
 }
 
 function showRefusal(refusal: TribRefusal, json: boolean, console: TribConsole): number {

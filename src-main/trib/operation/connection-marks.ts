@@ -18,13 +18,25 @@ export async function markConnections(nodes: readonly TribNode[], operationId: s
   const others = lists.flatMap((list, i) => namesIn(replyBytes(list) ?? '').map((other) => ({ other, node: nodes[i]! })))
   const found = others.find(({ other }) => other !== operationId)
   if (found === undefined) return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i]) ? undefined : UNLOCKED_WARNING
-  await Promise.all(nodes.map((node) => node.send(['CLIENT', 'SETNAME', ''])))
+  await Promise.all(nodes.map(unmarkConnection))
   throw new TribRefusal('LOCKED', [`[ERR] Operation ${found.other} is changing this cluster: it has a connection at node ${found.node.name}. Wait for it to end, or stop it first.`])
 }
 
 /** Names a connection after the operation. @returns false if the server refuses that (ACL) */
 export async function markConnection(node: TribNode, operationId: string): Promise<boolean> {
   return (await node.send(['CLIENT', 'SETNAME', PREFIX + operationId])).type !== 'error'
+}
+
+/** Marks one connection, for a caller that waits its turn. @returns false while another operation has marked a connection there */
+export async function tryMarking(node: TribNode, operationId: string): Promise<boolean> {
+  await markConnection(node, operationId)
+  const isFree = namesIn(replyBytes(await node.send(['CLIENT', 'LIST'])) ?? '').every((name) => name === operationId)
+  if (!isFree) await unmarkConnection(node)
+  return isFree
+}
+
+export async function unmarkConnection(node: TribNode): Promise<void> {
+  await node.send(['CLIENT', 'SETNAME', ''])
 }
 
 function namesIn(list: string): string[] {

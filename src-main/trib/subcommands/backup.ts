@@ -1,3 +1,4 @@
+import { formatAddress } from '../../explorer/address.ts'
 import { countSlots } from '../../explorer/cluster-nodes-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotSignature } from '../agreement.ts'
@@ -13,7 +14,7 @@ import type { TribEvent, TribListener } from '../event.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { findLastCopies } from '../last-copies.ts'
-import { missingPrimaries } from '../lost-primaries.ts'
+import { missingPrimaries, unlistedPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
@@ -181,6 +182,8 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
 async function refuseIncomplete(view: ClusterView): Promise<void> {
   const lost = missingPrimaries(view)
   if (lost.length > 0) throw new TribRefusal('UNREACHABLE', [`[ERR] ${lost.length} master(s) with slots could not be reached; their keys are not in the backup: ${lost.map(({ line }) => line.nodeId).join(', ')}`])
+  const [unlisted] = unlistedPrimaries(view)
+  if (unlisted !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] ${view.loaded[0]!.node.name} does not know master ${formatAddress(unlisted.line.address)}, whose keys are not in the backup. Name a node that knows it.`])
   await refuseRivals(primariesOf(view))
   for (const { node, myself } of view.loaded) {
     const now = (await node.view()).myself

@@ -72,3 +72,15 @@ it.skipIf(isKindMissing(KIND, 'a replica without CONFIG'))('a live import names 
   const { stdout, stderr } = await cluster.trib(...from, '--live', '--yes')
   expect([stdout + stderr, stdout + stderr]).toEqual([expect.stringContaining(`${replica.port} refuses CONFIG`), expect.stringContaining('Not fully verified')])
 })
+
+it.skipIf(isKindMissing(KIND, 'two imports of one server'))('a live import waits while another switches over at its source, and says whose lock it relies on', async () => {
+  const { cluster, server, from, live } = await withServer()
+  await server.call('set', '{b}', 'value')
+  await server.call('client', 'setname', 'slotscope-trib:other')
+  const waiting = live('--yes')
+  await waiting.says('Another live import is switching over')
+  expect(await server.text('info', 'commandstats')).not.toContain('client|pause')
+  await server.call('client', 'setname', '')
+  expect(await waiting.end()).toBe(0)
+  expect((await cluster.trib(...from, '--from-db', '1', '--live', '--yes')).stdout).toContain('Another live import keeps')
+})

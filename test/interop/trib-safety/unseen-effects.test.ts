@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { leaveStrays, sizesOf, threePrimaries } from './filled-cluster.ts'
@@ -22,6 +23,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what
     const operation = /trib rollback (\S+)/.exec((await cluster.trib(...from, '--live', '--yes')).stdout)![1]!
     await server.call('acl', 'setuser', 'default', '-config|rewrite')
     expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('it will refuse writes after a restart')
+  })
+
+  it('a backup fails if its seed has forgotten a primary', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 0, ['--cluster-require-full-coverage', 'no'])
+    await source.call('cluster', 'forget', cluster.ids[2]!)
+    expect(await cluster.trib('backup', cluster.address(0), join(cluster.journalFolder, 'backup'))).toMatchObject({ code: 1, stderr: expect.stringContaining(`does not know master ${cluster.address(2)}`) })
   })
 
   it('call names a node that it could not reach', async () => {

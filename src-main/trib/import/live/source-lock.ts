@@ -1,8 +1,12 @@
 import type { NodeAddress } from '../../../explorer/hop-trace.ts'
 import { formatAddress } from '../../../explorer/address.ts'
 import { settingOf } from '../../node-settings.ts'
+import { tryMarking, unmarkConnection } from '../../operation/connection-marks.ts'
+import type { OperationContext } from '../../operation/operation-context.ts'
+import { waitFor } from '../../operation/wait-joined.ts'
 import { TribRefusal } from '../../refusal.ts'
 import type { TribNode } from '../../trib-node.ts'
+import { unlessGone } from '../../verify/holders.ts'
 
 /** A setting of one server, as it was before this import changed it. */
 export interface OldSetting {
@@ -18,6 +22,9 @@ const GREATEST_LAG = 'min-replicas-max-lag'
 const USUAL_LAG = '10'
 /** No primary has so many replicas, so it refuses every write (NOREPLICAS). Reads go on, and keys expire. */
 const UNREACHABLE_COUNT = '1000000000'
+const TURN_MS = 120_000
+/** Varied, because two imports that ask at the same moment both have to wait. */
+const TURN_POLL_MS = 100
 
 /** The settings that keep a server from writing, as they are now. Undefined if it doesn't let us read or change them, as hosted ones may. */
 export async function writeSettingsOf(node: TribNode): Promise<OldSetting[] | undefined> {
@@ -46,11 +53,32 @@ export async function isLocked(node: TribNode): Promise<boolean> {
 
 /** Gives a server its old settings back. @throws TribRefusal, ConnectFailure */
 export async function restoreSettings(node: TribNode, settings: readonly OldSetting[]): Promise<void> {
-  // The oldest value counts: a setting may have been changed, restored and changed again.
-  const oldest = new Map(settings.toReversed().map(({ name, value }) => [name, value]))
-  // It was locked before, by the import of another database. That one has the server's own settings, and may have given them back.
-  if (oldest.get(LEAST_REPLICAS) === UNREACHABLE_COUNT) return
-  await node.run(...[...oldest].map(([name, value]) => ['CONFIG', 'SET', name, value]))
+  // The other import has the server's own settings, and may have given them back.
+  if (!wasLocked(settings)) await node.run(...[...oldestOf(settings)].map(([name, value]) => ['CONFIG', 'SET', name, value]))
+}
+
+/** Whether the import of another database had locked the server before. */
+export function wasLocked(settings: readonly OldSetting[]): boolean {
+  return oldestOf(settings).get(LEAST_REPLICAS) === UNREACHABLE_COUNT
+}
+
+/** A setting may have been changed, restored and changed again. */
+function oldestOf(settings: readonly OldSetting[]): Map<string, string> {
+  return new Map(settings.toReversed().map(({ name, value }) => [name, value]))
+}
+
+/**
+ * A pause and a lock hold for the whole server. So the imports of its databases switch over one at a time, or they would lift each other's.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function inTurn<T>(node: TribNode, context: Pick<OperationContext, 'operationId' | 'onEvent' | 'signal'>, act: () => Promise<T>): Promise<T> {
+  const lack = `Another live import is switching over at ${node.name}.`
+  await waitFor(context, async () => ((await tryMarking(node, context.operationId ?? 'import')) ? undefined : lack), TURN_MS, TURN_POLL_MS * (1 + Math.random()))
+  try {
+    return await act()
+  } finally {
+    await unlessGone(() => unmarkConnection(node))
+  }
 }
 
 /** Writes the settings into the server's configuration file, so that a restart keeps them. @returns false if it has none, or refuses */
@@ -99,15 +127,15 @@ export class HeldWrites {
   /**
    * Before 6.2, a server can only hold all commands, and so ours, too. There, writes are refused from now on.
    * @param limitMs after this time, writes go on by themselves, whatever the caller waits for
-   * @param settings of this server
+   * @param lock makes it refuse writes; undefined if its settings can't be changed
    * @throws TribRefusal if the server refuses, ConnectFailure
    */
-  static async start(node: TribNode, limitMs: number, settings: readonly OldSetting[] | undefined): Promise<HeldWrites> {
+  static async start(node: TribNode, limitMs: number, lock: (() => Promise<void>) | undefined): Promise<HeldWrites> {
     const held = new HeldWrites(node, limitMs)
     try {
       await held.renew()
-      if (settings !== undefined && /wrong number of arguments|unknown subcommand/i.test(held.failure?.message ?? '')) {
-        await lockWrites(node, settings)
+      if (lock !== undefined && /wrong number of arguments|unknown subcommand/i.test(held.failure?.message ?? '')) {
+        await lock()
         held.refuses = true
       }
       if (held.failure !== undefined && !held.refuses) throw held.failure

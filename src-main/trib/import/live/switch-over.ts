@@ -9,7 +9,7 @@ import type { LiveCopier } from './live-copier.ts'
 import type { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
-import { byServer, HeldWrites, keepSettings, lockWrites, restoreSettings, writeSettingsOf, type OldSetting } from './source-lock.ts'
+import { byServer, HeldWrites, inTurn, keepSettings, lockWrites, restoreSettings, wasLocked, writeSettingsOf, type OldSetting } from './source-lock.ts'
 
 export interface SwitchOverParts {
   readonly source: LiveSource
@@ -40,7 +40,11 @@ export type SwitchOverEnd =
  * @param limitMs how long writes may be held
  * @throws TribRefusal, ConnectFailure
  */
-export async function switchOver(parts: SwitchOverParts, limitMs: number): Promise<SwitchOverEnd> {
+export function switchOver(parts: SwitchOverParts, limitMs: number): Promise<SwitchOverEnd> {
+  return inTurn(parts.source.node, parts.context, () => attempt(parts, limitMs))
+}
+
+async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchOverEnd> {
   const { source, record, context } = parts
   const replicas = await source.replicas(
     (name, reason) => context.onEvent({ kind: 'warning', text: `${name} can't be reached (${reason}). If it becomes the primary, it takes writes.` }),
@@ -48,12 +52,13 @@ export async function switchOver(parts: SwitchOverParts, limitMs: number): Promi
   )
   const servers = [source.node, ...replicas]
   try {
-    const settings = await rememberSettings(servers, record)
+    const settings = await readSettings(servers)
+    const lock = settings && ((): Promise<void> => lockServers(settings, record))
     let held: HeldWrites | undefined
     let end: SwitchOverEnd | undefined
     try {
-      held = await HeldWrites.start(source.node, limitMs, settings?.get(source.node))
-      end = (await copyLast(parts, held, limitMs)) ?? (await lockAll(servers, settings, held))
+      held = await HeldWrites.start(source.node, limitMs, lock)
+      end = (await copyLast(parts, held, limitMs)) ?? (await lockAll(lock, held))
       if (end.kind === 'switched') {
         await held.end()
         end = (await whatHasMoved(parts)) ?? end
@@ -66,6 +71,7 @@ export async function switchOver(parts: SwitchOverParts, limitMs: number): Promi
     if (end.kind !== 'switched') return end
     if (settings === undefined) context.verification?.doubt(`${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`)
     else await keepLocked([...settings.keys()], context)
+    if (settings !== undefined && wasLocked(settings.get(source.node)!)) context.onEvent({ kind: 'warning', text: `Another live import keeps ${source.name} from taking writes. If that one is rolled back or resumed, all databases take writes again.` })
     for (const { name } of replicas.filter((replica) => settings?.has(replica) === false)) context.verification?.doubt(`${name} refuses CONFIG. If it becomes the primary, it takes writes.`)
     for (const text of await source.rivalWarnings(replicas)) context.verification?.doubt(text)
     return end
@@ -75,12 +81,11 @@ export async function switchOver(parts: SwitchOverParts, limitMs: number): Promi
 }
 
 /** @returns undefined if the primary's settings can't be changed */
-async function rememberSettings(servers: readonly TribNode[], record: CopyRecord): Promise<ReadonlyMap<TribNode, readonly OldSetting[]> | undefined> {
+async function readSettings(servers: readonly TribNode[]): Promise<ReadonlyMap<TribNode, readonly OldSetting[]> | undefined> {
   const found = new Map<TribNode, readonly OldSetting[]>()
   for (const server of servers) {
     const settings = await writeSettingsOf(server)
     if (settings === undefined && server === servers[0]) return undefined
-    for (const setting of settings ?? []) record.locking(setting)
     if (settings !== undefined) found.set(server, settings)
   }
   return found
@@ -119,16 +124,15 @@ async function copyLast(
   return held.heldMs > limitMs ? { kind: 'too-slow', heldMs: held.heldMs } : undefined
 }
 
-async function lockAll(
-  servers: readonly TribNode[],
-  settings: ReadonlyMap<TribNode, readonly OldSetting[]> | undefined,
-  held: HeldWrites,
-): Promise<SwitchOverEnd> {
-  if (!held.isSafe) return { kind: 'too-slow', heldMs: held.heldMs }
-  if (settings !== undefined)
-    await Promise.all(servers.filter((server) => settings.has(server)).map((server) => lockWrites(server, settings.get(server)!)))
-  if (!held.isSafe) return { kind: 'too-slow', heldMs: held.heldMs }
-  return { kind: 'switched', heldMs: held.heldMs, isLocked: settings !== undefined }
+/** The old settings are recorded as late as possible. After a crash they are given back, which must not lift the lock of another import. */
+async function lockServers(settings: ReadonlyMap<TribNode, readonly OldSetting[]>, record: CopyRecord): Promise<void> {
+  for (const setting of [...settings.values()].flat()) record.locking(setting)
+  await Promise.all([...settings].map(([server, own]) => lockWrites(server, own)))
+}
+
+async function lockAll(lock: (() => Promise<void>) | undefined, held: HeldWrites): Promise<SwitchOverEnd> {
+  if (held.isSafe) await lock?.()
+  return held.isSafe ? { kind: 'switched', heldMs: held.heldMs, isLocked: lock !== undefined } : { kind: 'too-slow', heldMs: held.heldMs }
 }
 
 /** A failover on either side may have lost something at the last moment. */

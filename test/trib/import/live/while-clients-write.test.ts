@@ -324,14 +324,21 @@ describe('a switch-over that takes long', () => {
     expect([limitsMissed(), locks()[0], record.oldSettings, record.isSwitched]).toEqual([[500, 1000, 2000, 4000, 8000, 16_000], '0', [], false])
   })
 
-  it('gives up with the last reason, and remembers settings that a server did not take back', async () => {
-    source.info = replicasInfo(7002)
-    replica.info = replicaInfo(7001)
+  it('gives up with the last reason, and sets nothing back that it has not changed', async () => {
     atLastMoment(() => {
       source.tell('invalidate', null)
-      replica.isDown = true
+      source.config.set('min-replicas-to-write', LOCKED)
     }, Infinity)
     await expect(run()).rejects.toMatchObject({ lines: [expect.any(String), '      A database was emptied.'] })
+    expect(locks()[0]).toBe(LOCKED)
+  })
+
+  it('remembers settings that a server did not take back', async () => {
+    source.info = replicasInfo(7002)
+    replica.info = replicaInfo(7001)
+    replica.next(/ 1000000000$/, () => void (replica.isDown = true))
+    source.next(/ 1000000000$/, () => void vi.advanceTimersByTime(1001))
+    await run()
     await expect(undoStep(step, contextOf())).rejects.toThrow(/did not get their old settings: +- 127.0.0.1:7002/)
   })
 
