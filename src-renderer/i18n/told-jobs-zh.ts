@@ -34,6 +34,7 @@ const BACKUP: readonly Rule[] = [
   [/^The values that are overwritten are saved in (.+)$/s, (folder) => `被覆盖的值保存在 ${folder}`],
   [/^Not fully verified: (\d+) keys? in \d+ slots? read back from the files, (\d+) fewer.*$/, (count, fewer) => `未能完全验证：从文件读回 ${count} 个键，比服务器的计数少 ${fewer} 个。客户端可能在此期间替换了键。`],
   [/^Not fully verified: (\d+) keys? in \d+ slots? read back from the files\. Keys that only a replica has are missing\.$/, (count) => `未能完全验证：从文件读回 ${count} 个键。只存在于副本上的键不在备份中。`],
+  [/^Not fully verified: (\d+) keys? in \d+ slots? read back from the files\. No known node serves (\d+) slots?.*$/, (count, slots) => `未能完全验证：从文件读回 ${count} 个键。有 ${slots} 个槽没有已知节点负责，其中的键不在备份中。`],
   [/^Line (\d+) of (.+) is not a function library of a backup\.$/, (line, file) => `${file} 的第 ${line} 行已损坏。`],
   [/^Left out: (\d+) keys? that expired since the backup.*$/, (count) => `有 ${count} 个键在备份之后已过期，不会恢复。`],
   [/^The cluster needs repair: the backup holds.*$/, '集群需要修复：备份只包含可连接的主节点上的键。'],

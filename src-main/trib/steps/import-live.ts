@@ -5,7 +5,7 @@ import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
 import { LiveSource } from '../import/live/live-source.ts'
 import { switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
-import { byServer, restoreSettings, unlockFile } from '../import/live/source-lock.ts'
+import { byServer, isReliedOn, restoreSettings, unlockFile } from '../import/live/source-lock.ts'
 import { SwitchOverCue } from '../import/live/switch-over-cue.ts'
 import { TakeBack } from '../import/live/take-back.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
@@ -26,7 +26,7 @@ export const importLive: StepSpec<ImportLiveStep> = {
       await leaveLaterKeys(record, context)
       let end: SwitchedEnd = { heldMs: undefined, isLocked: record.oldSettings.length > 0 }
       if (!record.isSwitched) {
-        await openAgain(record, accessOf(context), context)
+        await openAgain(record, 'resume', context)
         end = await follow(step, context, record, cue)
       }
       const { host, port } = step.source
@@ -47,7 +47,7 @@ export const importLive: StepSpec<ImportLiveStep> = {
   async undo(step, context) {
     const record = await CopyRecord.open(step.recordPath)
     try {
-      await openAgain(record, accessOf(context), context)
+      await openAgain(record, 'rollback', context)
       const unknownIds = await leaveLaterKeys(record, context)
       await new TakeBack(step, record, accessOf(context), context).all()
       for (const operationId of unknownIds) context.verification?.doubt(`Operation ${operationId} has brought keys since. If one had the name and value of a copy, only the source has it now.`)
@@ -92,11 +92,17 @@ async function follow(
 }
 
 /** Gives all servers their old settings back, so that they take writes again. @throws TribRefusal that names those that can't be reached */
-async function openAgain(record: CopyRecord, { servers }: SourceAccess, { onEvent }: StepContext): Promise<void> {
+async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', context: StepContext): Promise<void> {
+  const { onEvent } = context
   const missed: string[] = []
+  const stillLocked: string[] = []
   for (const [address, settings] of byServer(record.oldSettings)) {
     const wasKept = record.isSwitched
-    await withNode(address, servers, async (node) => {
+    await withNode(address, accessOf(context).servers, async (node) => {
+      if (await isReliedOn(node, settings)) {
+        if (purpose === 'resume') return void stillLocked.push(node.name)
+        onEvent({ kind: 'warning', text: `Another live import has switched over at ${node.name}, whose database takes writes again, too. Roll that one back as well, unless you have.` })
+      }
       await restoreSettings(node, settings)
       const warning = wasKept ? await unlockFile(node) : undefined
       onEvent(warning === undefined ? { kind: 'ok', text: `${node.name} has its old settings again.` } : { kind: 'warning', text: warning })
@@ -108,7 +114,8 @@ async function openAgain(record: CopyRecord, { servers }: SourceAccess, { onEven
       ...missed,
       '      Start them, and try again.',
     ])
-  if (record.oldSettings.length > 0) record.opened()
+  if (stillLocked.length > 0) onEvent({ kind: 'warning', text: `Another live import has switched over, so these servers go on refusing writes: ${stillLocked.join(', ')}` })
+  else if (record.oldSettings.length > 0) record.opened()
 }
 
 async function withNode(address: { host: string; port: number }, access: TribAccess, act: (node: TribNode) => Promise<void>): Promise<void> {

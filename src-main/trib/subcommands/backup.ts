@@ -11,6 +11,7 @@ import type { StoredKey } from '../backup/stored-key.ts'
 import { loadCluster, type ClusterView, type LoadedNode } from '../cluster-view.ts'
 import { databaseSizes, inEachDatabase, keyCountOf, limitToVisibleDatabase } from '../databases.ts'
 import type { TribEvent, TribListener } from '../event.ts'
+import { uncoveredSlots } from '../findings.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { findLastCopies } from '../last-copies.ts'
@@ -57,6 +58,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   let unlock: (() => void) | undefined
   try {
     const { findings } = reportCheck(view, request)
+    refuseWithoutSlots(view)
     if (findings.length > 0) onEvent({ kind: 'warning', text: 'The cluster needs repair: the backup holds what its reachable primaries hold.' })
     if (request.isDryRun === true) {
       onEvent({ kind: 'key-count', keyCount: await keysOfPrimaries(view) })
@@ -71,14 +73,15 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     await refuseIncomplete(view)
     await refuseHiddenKeys(view, request)
     const checked = await check.finish(folder.path, folder.unfinishedKeyFiles)
-    const lacks = await lacksOfPrimaries(view)
-    onEvent(checkedEvent(checked, lacks.length > 0))
+    const [lacks, uncovered] = [await lacksOfPrimaries(view), uncoveredSlots(view)]
+    const report = checkedEvent(checked, lacks.length > 0, uncovered.length)
+    onEvent(report)
     for (const text of lacks) onEvent({ kind: 'warning', text })
     const earlier = folder.keepLargerBackup()
     if (earlier !== undefined) onEvent({ kind: 'warning', text: `A node has far less data than at the earlier backup, so that one is kept in ${earlier}` })
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
-    onEvent({ kind: checked.doubtfulCount + checked.evictedCount + lacks.length === 0 ? 'ok' : 'note', text: `Backup created into: ${request.folder}` })
+    onEvent({ kind: report.kind === 'warning' ? 'note' : 'ok', text: `Backup created into: ${request.folder}` })
     return { keyCount }
   } catch (error) {
     throw namedIncomplete(asRefusal(error), folder)
@@ -88,6 +91,12 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   }
 }
 
+/** A node that was taken out of its cluster answers like an empty one. */
+function refuseWithoutSlots({ loaded }: ClusterView): void {
+  if (loaded.some(({ lines }) => lines.some(({ slotRanges }) => slotRanges.length > 0))) return
+  throw new TribRefusal('NEEDS_FIX', [`[ERR] ${loaded[0]!.node.name} knows no node that serves slots. Was it removed from its cluster?`])
+}
+
 /** A warning for each replica that may have the only copies of keys. */
 async function lacksOfPrimaries(view: ClusterView): Promise<string[]> {
   const replicas = view.loaded.filter(({ myself }) => myself.role === 'replica')
@@ -95,9 +104,10 @@ async function lacksOfPrimaries(view: ClusterView): Promise<string[]> {
   return found.flatMap((refusal) => refusal?.lines.join(' ').replaceAll(/ +/g, ' ').replace('[ERR] ', '') ?? [])
 }
 
-function checkedEvent({ keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup, lacksKeysOfReplicas: boolean): TribEvent {
+function checkedEvent({ keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup, lacksKeysOfReplicas: boolean, uncoveredCount: number): TribEvent {
   const readBack = `${counted(keyCount, 'key')} in ${counted(slotCount, 'slot')} read back from the files`
   if (lacksKeysOfReplicas) return { kind: 'warning', text: `Not fully verified: ${readBack}. Keys that only a replica has are missing.` }
+  if (uncoveredCount > 0) return { kind: 'warning', text: `Not fully verified: ${readBack}. No known node serves ${counted(uncoveredCount, 'slot')}, so any keys of those are missing.` }
   if (evictedCount > 0) return { kind: 'warning', text: `Not fully verified: ${readBack}. The servers evicted ${counted(evictedCount, 'key')} meanwhile, which may be missing.` }
   if (doubtfulCount === 0) return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
   return { kind: 'warning', text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.` }
@@ -187,7 +197,9 @@ async function refuseIncomplete(view: ClusterView): Promise<void> {
   await refuseRivals(primariesOf(view))
   for (const { node, myself } of view.loaded) {
     const now = (await node.view()).myself
-    if (now.role !== myself.role || slotSignature([now]) !== slotSignature([myself])) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`])
+    // Slots that have moved there and back show only in the epoch of the node that took them last.
+    const hasNewEpoch = myself.role === 'primary' && now.configEpoch !== myself.configEpoch
+    if (now.role !== myself.role || hasNewEpoch || slotSignature([now]) !== slotSignature([myself])) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`])
   }
 }
 

@@ -1,6 +1,7 @@
 import { keySlot } from '../../engine/key-slot.ts'
 import { readKeyFile } from '../backup/key-files.ts'
 import type { LoadedNode } from '../cluster-view.ts'
+import { callsIn, commandStatsOf } from '../command-calls.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { countInPortions } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -10,6 +11,8 @@ import { firstReading, withReading, type NodeActivity } from './activity-log.ts'
 import { failureLines } from './report.ts'
 import type { Snapshot } from './snapshot.ts'
 import { isDisturbed, judge, keyCountOf, type Evidence } from './verdict.ts'
+
+const MOVE_COMMANDS = ['migrate', 'restore-asking', 'cluster|setslot', 'cluster|syncslots']
 
 export interface CheckedBackup {
   readonly keyCount: number
@@ -24,6 +27,7 @@ interface Counted {
   /** Undefined if this user may not read its counters. */
   readonly activity: NodeActivity | undefined
   readonly bySlot: ReadonlyMap<number, number>
+  readonly moveCount: number
 }
 
 /** Reads a backup's files back, and compares them slot by slot with what the servers have counted before and after. */
@@ -39,7 +43,7 @@ export class BackupCheck {
     return new BackupCheck(await Promise.all(primaries.map(async (primary) => {
       const reading = await readActivity(primary.node)
       const slots = slotsOf(primary.myself.slotRanges)
-      return { primary, activity: reading && firstReading(primary.node.name, reading), bySlot: countsBySlot(slots, await countInPortions(primary.node, slots)) }
+      return { primary, moveCount: await countMoveCalls(primary), activity: reading && firstReading(primary.node.name, reading), bySlot: countsBySlot(slots, await countInPortions(primary.node, slots)) }
     })))
   }
 
@@ -51,7 +55,9 @@ export class BackupCheck {
     const evidence: Evidence = { before: snapshotOf(after.flatMap(({ bySlot }) => [...bySlot])), after: snapshotOf([...saved]), found: [], activity: activity.length === after.length ? activity : [], nowMs: Date.now() }
     const verdict = judge(evidence)
     if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))
-    return { keyCount: keyCountOf(evidence.after), slotCount: saved.size, doubtfulCount: verdict.outcome === 'unsure' ? verdict.fewerCount : 0, evictedCount: verdict.activity.evicted }
+    // A move deletes keys at their source, and that counts like the commands of clients.
+    const hasMoved = after.some(({ moveCount }, i) => moveCount !== this.before[i]!.moveCount)
+    return { keyCount: keyCountOf(evidence.after), slotCount: saved.size, doubtfulCount: verdict.outcome === 'unsure' || hasMoved ? verdict.fewerCount : 0, evictedCount: verdict.activity.evicted }
   }
 }
 
@@ -72,9 +78,15 @@ async function countAgain({ primary, activity, bySlot }: Counted, saved: Readonl
   const counts = await Promise.all(primaries.map(({ node }) => countInPortions(node, short.map(([slot]) => slot))))
   const reading = await readActivity(primary.node)
   const since = activity && reading && withReading(activity, reading, false)
-  if (since !== undefined && isDisturbed({ activity: [since] })) return { primary, activity: since, bySlot }
+  const moveCount = await countMoveCalls(primary)
+  if (since !== undefined && isDisturbed({ activity: [since] })) return { primary, moveCount, activity: since, bySlot }
   const least = short.map(([slot, count], i) => [slot, Math.min(count, counts.reduce((sum, now) => sum + now[i]!, 0))] as const)
-  return { primary, activity: since, bySlot: new Map([...bySlot, ...least]) }
+  return { primary, moveCount, activity: since, bySlot: new Map([...bySlot, ...least]) }
+}
+
+async function countMoveCalls({ node }: LoadedNode): Promise<number> {
+  const stats = await commandStatsOf(node)
+  return MOVE_COMMANDS.reduce((sum, command) => sum + callsIn(stats?.get(`cmdstat_${command}`)), 0)
 }
 
 function snapshotOf(counts: Snapshot['counts']): Snapshot {

@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../support/free-ports.ts'
 import { startNode, type TestNode } from '../../support/redis-nodes.ts'
@@ -83,4 +85,19 @@ it.skipIf(isKindMissing(KIND, 'two imports of one server'))('a live import waits
   await server.call('client', 'setname', '')
   expect(await waiting.end()).toBe(0)
   expect((await cluster.trib(...from, '--from-db', '1', '--live', '--yes')).stdout).toContain('Another live import keeps')
+})
+
+it.skipIf(isKindMissing(KIND, 'two imports of one server'))('a resumed live import keeps its lock once another relies on it, and its rollback says so', async () => {
+  const { cluster, server, from } = await withServer()
+  await server.call('set', '{b}', 'value')
+  const imported = await cluster.trib(...from, '--live', '--yes')
+  const operation = /trib rollback (\S+)/.exec(imported.stdout)![1]!
+  // As if it had been killed between its lock and its last words.
+  const [record, journal] = [/This needs (\S+)\. /.exec(imported.stdout)![1]!, join(cluster.journalFolder, 'slotscope', 'trib', `${operation}.jsonl`)]
+  writeFileSync(record, readFileSync(record, 'utf8').replace('["switched"]\n', ''))
+  writeFileSync(journal, readFileSync(journal, 'utf8').replaceAll(/^\{"record":"(done|end)".*\n/gm, ''))
+  await importLive(cluster, '--from', `127.0.0.1:${server.port}`, '--from-db', '1')
+  expect((await cluster.trib('resume', operation, '--yes')).stdout).toContain('go on refusing writes')
+  expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('Roll that one back as well')
+  expect(await server.call('set', 'later', 1)).toBe('OK')
 })

@@ -31,6 +31,24 @@ describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what
     expect(await cluster.trib('backup', cluster.address(0), join(cluster.journalFolder, 'backup'))).toMatchObject({ code: 1, stderr: expect.stringContaining(`does not know master ${cluster.address(2)}`) })
   })
 
+  it('a backup fails through a node without a cluster, and is not verified while slots have no owner', async () => {
+    const { cluster } = await threePrimaries('redis-7.4', 1, ['--cluster-require-full-coverage', 'no'])
+    const backUp = (seed: number) => cluster.trib('backup', cluster.address(seed), join(cluster.journalFolder, 'backup'))
+    expect(await backUp(3)).toMatchObject({ code: 1, stderr: expect.stringContaining('knows no node that serves slots') })
+    for (const node of cluster.nodes.slice(0, 3)) await node.call('cluster', 'delslots', 0)
+    expect((await backUp(0)).stdout).toMatch(/Not fully verified.*No known node serves 1 slot/)
+  })
+
+  it('fix covers the slots of a forgotten primary only once that has stopped', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    await source.call('set', '{b}', 'value')
+    for (const node of cluster.nodes.slice(1)) await node.call('cluster', 'forget', cluster.ids[0]!).catch((error) => expect(error.message).toContain('Unknown node'))
+    expect(await cluster.trib('fix', cluster.address(1), '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('has forgotten is still running') })
+    expect(await sizesOf(source)).toEqual([1])
+    await source.crash()
+    expect(await cluster.trib('fix', cluster.address(1), '--yes')).toMatchObject({ code: 0 })
+  })
+
   it('call names a node that it could not reach', async () => {
     const { cluster, target } = await threePrimaries('redis-7.4')
     await target.crash()

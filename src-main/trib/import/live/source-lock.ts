@@ -22,6 +22,8 @@ const GREATEST_LAG = 'min-replicas-max-lag'
 const USUAL_LAG = '10'
 /** No primary has so many replicas, so it refuses every write (NOREPLICAS). Reads go on, and keys expire. */
 const UNREACHABLE_COUNT = '1000000000'
+/** The same, once the import of another database relies on it, too. */
+const SHARED_COUNT = '1000000001'
 const TURN_MS = 120_000
 /** Varied, because two imports that ask at the same moment both have to wait. */
 const TURN_POLL_MS = 100
@@ -43,13 +45,20 @@ export async function writeSettingsOf(node: TribNode): Promise<OldSetting[] | un
  */
 export async function lockWrites(node: TribNode, settings: readonly OldSetting[]): Promise<void> {
   const lag = settings.find(({ name }) => name === GREATEST_LAG)?.value === '0' ? [['CONFIG', 'SET', GREATEST_LAG, USUAL_LAG]] : []
-  await node.run(...lag, ['CONFIG', 'SET', LEAST_REPLICAS, UNREACHABLE_COUNT])
+  await node.run(...lag, ['CONFIG', 'SET', LEAST_REPLICAS, wasLocked(settings) ? SHARED_COUNT : UNREACHABLE_COUNT])
 }
 
 /** Whether a live import keeps the server from writing. @throws ConnectFailure */
 export async function isLocked(node: TribNode): Promise<boolean> {
-  return (await settingOf(node, LEAST_REPLICAS)) === UNREACHABLE_COUNT
+  return isLock(await settingOf(node, LEAST_REPLICAS))
 }
+
+/** Whether another import has switched over behind the lock that this one has set. @throws ConnectFailure */
+export async function isReliedOn(node: TribNode, settings: readonly OldSetting[]): Promise<boolean> {
+  return !wasLocked(settings) && (await settingOf(node, LEAST_REPLICAS)) === SHARED_COUNT
+}
+
+const isLock = (count: string | undefined): boolean => count === UNREACHABLE_COUNT || count === SHARED_COUNT
 
 /** Gives a server its old settings back. @throws TribRefusal, ConnectFailure */
 export async function restoreSettings(node: TribNode, settings: readonly OldSetting[]): Promise<void> {
@@ -59,7 +68,7 @@ export async function restoreSettings(node: TribNode, settings: readonly OldSett
 
 /** Whether the import of another database had locked the server before. */
 export function wasLocked(settings: readonly OldSetting[]): boolean {
-  return oldestOf(settings).get(LEAST_REPLICAS) === UNREACHABLE_COUNT
+  return isLock(oldestOf(settings).get(LEAST_REPLICAS))
 }
 
 /** A setting may have been changed, restored and changed again. */

@@ -2,6 +2,7 @@ import { sameAddress } from '../../../explorer/address.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { readActivity } from '../../verify/activity.ts'
+import { unlessGone } from '../../verify/holders.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import { countLastingKeys, whatIsMissing } from './key-counts.ts'
@@ -9,7 +10,7 @@ import type { LiveCopier } from './live-copier.ts'
 import type { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
-import { byServer, HeldWrites, inTurn, keepSettings, lockWrites, restoreSettings, wasLocked, writeSettingsOf, type OldSetting } from './source-lock.ts'
+import { byServer, HeldWrites, inTurn, isReliedOn, keepSettings, lockWrites, restoreSettings, wasLocked, writeSettingsOf, type OldSetting } from './source-lock.ts'
 
 export interface SwitchOverParts {
   readonly source: LiveSource
@@ -71,7 +72,7 @@ async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchO
     if (end.kind !== 'switched') return end
     if (settings === undefined) context.verification?.doubt(`${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`)
     else await keepLocked([...settings.keys()], context)
-    if (settings !== undefined && wasLocked(settings.get(source.node)!)) context.onEvent({ kind: 'warning', text: `Another live import keeps ${source.name} from taking writes. If that one is rolled back or resumed, all databases take writes again.` })
+    if (settings !== undefined && wasLocked(settings.get(source.node)!)) context.onEvent({ kind: 'warning', text: `Another live import keeps ${source.name} from taking writes. If that one is rolled back, all databases take writes again.` })
     for (const { name } of replicas.filter((replica) => settings?.has(replica) === false)) context.verification?.doubt(`${name} refuses CONFIG. If it becomes the primary, it takes writes.`)
     for (const text of await source.rivalWarnings(replicas)) context.verification?.doubt(text)
     return end
@@ -141,21 +142,13 @@ async function whatHasMoved({ source, cluster }: SwitchOverParts): Promise<Switc
   return (await cluster.hasChanged()) ? { kind: 'look-again', why: 'Other nodes serve the cluster now.' } : undefined
 }
 
-/** Gives the settings back that were changed, or would have been. Those of a server that is gone stay in the record, to be given back later. */
+/** Gives the settings back that were changed. Those of a server that is gone, or whose lock another import needs, stay in the record for later. */
 async function takeBack(servers: readonly TribNode[], record: CopyRecord): Promise<void> {
-  const restored = await Promise.all(
-    byServer(record.oldSettings).map(async ([address, settings]) => {
-      const server = servers.find((one) => sameAddress(one.address, address))
-      return (
-        server !== undefined &&
-        (await restoreSettings(server, settings).then(
-          () => true,
-          () => false,
-        ))
-      )
-    }),
-  )
-  if (!restored.includes(false)) record.opened()
+  const restored = await Promise.all(byServer(record.oldSettings).map(async ([address, settings]) => {
+    const server = servers.find((one) => sameAddress(one.address, address))
+    return server !== undefined && (await unlessGone(async () => !(await isReliedOn(server, settings)) && restoreSettings(server, settings).then(() => true)))
+  }))
+  if (restored.every((isRestored) => isRestored === true)) record.opened()
 }
 
 async function keepLocked(servers: readonly TribNode[], { onEvent }: StepContext): Promise<void> {
