@@ -17,7 +17,8 @@ const SURE_PINGS = 2
 export async function refuseForgottenNodes(members: readonly LoadedNode[], signal: AbortSignal | undefined): Promise<void> {
   if (!(await Promise.all(members.map(mayHaveForgotten))).includes(true)) return
   // In this order, pings between the two readings can only lower the growth.
-  const before = -(await pingsOf(members, 'sent')) + (await pingsOf(members, 'received'))
+  const sentCount = await pingsOf(members, 'sent')
+  const before = (await pingsOf(members, 'received')) - sentCount
   for (let waitedMs = 0; waitedMs < LISTEN_MS; waitedMs += POLL_MS) {
     await delay(POLL_MS)
     refuseStopped(signal)
@@ -37,5 +38,7 @@ async function mayHaveForgotten({ node }: LoadedNode): Promise<boolean> {
 
 async function pingsOf(members: readonly LoadedNode[], direction: 'sent' | 'received'): Promise<number> {
   const views = await Promise.all(members.map(({ node }) => node.view()))
-  return views.reduce((sum, { info }) => sum + Number(info.get(`cluster_stats_messages_ping_${direction}`) ?? 0), 0)
+  // Valkey sends MEET in place of a ping to a node that does not connect to it.
+  const counts = views.flatMap(({ info }) => ['ping', 'meet'].map((type) => Number(info.get(`cluster_stats_messages_${type}_${direction}`) ?? 0)))
+  return counts.reduce((sum, count) => sum + count, 0)
 }

@@ -1,7 +1,10 @@
+import type { ChildProcess } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { slotscope } from '../../support/program.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
 import { leaveStrays, namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
 
@@ -15,6 +18,20 @@ async function backedUp() {
 }
 
 describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () => {
+  it('fails if a slot has moved there and back while it read', async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4')
+    await source.call('debug', 'populate', 100_000, '{b}')
+    let paused: ChildProcess | undefined
+    const onOutput = (text: string, child: ChildProcess): void => {
+      if (paused === undefined && text.includes('Saving keys')) (paused = child).kill('SIGSTOP')
+    }
+    const backingUp = slotscope(['trib', 'backup', cluster.address(0), join(cluster.journalFolder, 'backup')], { onOutput, timeoutMs: 60_000 })
+    await until('it reads', () => paused)
+    for (const to of [2, 1]) expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[to]!, '--ranges', '6000', '--yes'))
+    paused!.kill('SIGCONT')
+    expect(await backingUp).toMatchObject({ code: 1, stderr: expect.stringContaining('moved while keys were read') })
+  })
+
   it('outlasts the next one of a node that has lost its keys', async () => {
     const { cluster, source, folder } = await backedUp()
     await source.call('flushall')
