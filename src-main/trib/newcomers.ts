@@ -1,5 +1,6 @@
 import type { LoadedNode } from './cluster-view.ts'
 import { databaseSizes } from './databases.ts'
+import { refuseFormerMember } from './forgotten-nodes.ts'
 import { refuseUnreachable } from './reach.ts'
 import { TribRefusal } from './refusal.ts'
 import { allOrFirstFailure, type TribNode } from './trib-node.ts'
@@ -17,6 +18,8 @@ export async function readNewcomers(nodes: readonly TribNode[], members: readonl
     if (twin !== undefined) throw new TribRefusal('DUPLICATE_NODE', [`[ERR] ${twin} and ${node.name} are the same node, or have the same node id ${myself.nodeId}.`])
     nameById.set(myself.nodeId, node.name)
   }
+  const knownIds = new Set(members.flatMap(({ lines }) => lines.map(({ nodeId }) => nodeId)))
+  await allOrFirstFailure(newcomers.filter(({ myself }) => !knownIds.has(myself.nodeId)).map(refuseFormerMember))
   await refuseUnreachable([...members, ...newcomers])
   return newcomers
 }

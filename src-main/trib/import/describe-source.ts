@@ -17,7 +17,6 @@ import type { TribAccess, TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
 import { clusterWarnings } from './live/live-words.ts'
-import { refuseClusterNode } from './refuse-cluster-node.ts'
 import { replicaAddresses } from './source-replicas.ts'
 import { refuseSourceWithoutTls } from './source-tls.ts'
 
@@ -75,7 +74,6 @@ export function overwriteQuestion(keyCount: number): string | undefined {
 export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, signal, onEvent }: SourceLook): Promise<{ overwrittenCount: number } & Pick<SourcePlace, 'replicas'>> {
   const node = await connectSource(place, sourceAccess)
   try {
-    await refuseClusterNode(node)
     const owners = new KeyOwners(view.loaded)
     if (isLive !== true) await refuseUnfitForMigrate(node, owners.nodes, onEvent)
     const incoming = await IncomingKeys.for(owners)

@@ -3,12 +3,26 @@ import type { ImportKeysStep } from '../plan/step.ts'
 import { refusalOfFailure, TribRefusal } from '../refusal.ts'
 import { SOURCE_SECRETS } from '../command-line/options.ts'
 import { TribNode, type TribAccess } from '../trib-node.ts'
+import { refuseClusterNode } from './refuse-cluster-node.ts'
 
 /**
- * Connects to the server that keys are imported from, and selects its database.
- * @throws TribRefusal that names the options to use if the server asks for a password
+ * Connects to the server that keys are imported from, and selects its database. Each connection is checked, because a node of the cluster may
+ * have that address by the time of a resume or a rollback. The cluster's keys would then pass for their own second copies.
+ * @throws TribRefusal, also for a cluster node; ConnectFailure
  */
 export async function connectSource(step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>, access: TribAccess | undefined): Promise<TribNode> {
+  const node = await logInAtSource(step, access)
+  try {
+    await refuseClusterNode(node)
+    return node
+  } catch (error) {
+    node.close()
+    throw error
+  }
+}
+
+/** For a server that may be a sentinel. @throws TribRefusal that names the options to use if it asks for a password; ConnectFailure */
+export async function logInAtSource(step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>, access: TribAccess | undefined): Promise<TribNode> {
   let node: TribNode | undefined
   try {
     node = await TribNode.connect({ host: step.host, port: step.port }, access ?? {}, step.db)

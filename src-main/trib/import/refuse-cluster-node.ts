@@ -12,7 +12,8 @@ export async function refuseClusterNode(node: TribNode): Promise<void> {
   if (await isClusterNode(node)) throw new TribRefusal('BAD_ARGUMENT', ['[ERR] The source node should not be a cluster node.'])
 }
 
-async function isClusterNode(node: TribNode): Promise<boolean> {
+/** @throws TribRefusal, ConnectFailure */
+export async function isClusterNode(node: TribNode): Promise<boolean> {
   const info = await node.send(['INFO', 'cluster'])
   if (info.type !== 'error') return parseInfoFields(replyBytes(info) ?? '').get('cluster_enabled') === '1'
   // This user may not run INFO. Only a cluster node accepts ASKING.

@@ -73,6 +73,8 @@ export interface OperationContext {
   readonly keyByKey?: ReadonlyMap<number, string> | undefined
   /** For an import that is resumed or rolled back: the imports and restores since then. */
   readonly laterImports?: readonly JournalState[] | undefined
+  /** For a new live import: earlier ones from the same server, whose copies it does not know. */
+  readonly stoppedImportIds?: readonly string[] | undefined
   /** Why no more slots may move at all. */
   readonly moveRefusal?: TribRefusal | undefined
 }

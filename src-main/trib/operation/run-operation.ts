@@ -9,7 +9,7 @@ import type { SplitKeys } from '../mover/split-keys.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { preflightIncoming } from '../preflight/incoming-steps.ts'
-import { laterImportsOf } from '../preflight/later-imports.ts'
+import { laterImportsOf, stoppedImportsOf } from '../preflight/later-imports.ts'
 import { preflightOperation, receiversOf } from '../preflight/operation.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { refuseRemovingUsedNodes } from '../preflight/used-since.ts'
@@ -67,10 +67,11 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
   const operationId = newOperationId(plan.kind)
   await withCluster(plan, operationId, settings, request, async (context) => {
     if (plan.kind === 'fix') await refuseReturnedPrimaries(context)
+    const stoppedImportIds = stoppedImportsOf(plan, () => listAllJournals(request))
     // Its warnings were shown with the plan.
     const { keyByKey } = await preflightOperation(plan, 'forward', context)
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(plan, 'forward'), context)
-    await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, keyByKey }, async (checked) => {
+    await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, keyByKey, stoppedImportIds }, async (checked) => {
       const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
       request.onEvent({ kind: 'journal', operationId, path: journal.path })
       await closing(journal, () => new Executor(plan.steps, journal, checked).run())

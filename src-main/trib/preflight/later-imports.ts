@@ -26,6 +26,15 @@ export function laterImportsOf({ header }: JournalState, journals: () => readonl
   return later
 }
 
+/** The unfinished live imports from the same server to the same cluster as this plan, if it is one, too. */
+export function stoppedImportsOf(plan: OperationPlan, journals: () => readonly JournalState[]): string[] {
+  if (!plan.steps.some((step) => step.do === 'import-live')) return []
+  const isAlike = (other: OperationPlan): boolean => other.steps.some((step) => step.do === 'import-live')
+    && other.nodes.some(({ nodeId }) => plan.nodes.some((own) => own.nodeId === nodeId))
+    && sourcesOf(other).some((source) => sourcesOf(plan).some((own) => isSameSource(source, own)))
+  return journals().filter(({ header, outcome }) => outcome === undefined && isAlike(header.plan)).map(({ header }) => header.operationId)
+}
+
 /** Both save what they overwrite. */
 function hasOverwritten({ header: { operationId, plan: { kind } } }: JournalState, folder: string): boolean {
   return existsSync(join(folder, 'aside', kind === 'restore' ? operationId : `${operationId}-replaced`))

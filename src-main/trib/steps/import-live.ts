@@ -4,10 +4,11 @@ import { CopyRecord, removeCopyRecord } from '../import/live/copy-record.ts'
 import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
 import { LiveSource } from '../import/live/live-source.ts'
-import { switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
+import { stoppedImportWarning, switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
 import { byServer, isReliedOn, restoreSettings, unlockFile } from '../import/live/source-lock.ts'
 import { SwitchOverCue } from '../import/live/switch-over-cue.ts'
 import { TakeBack } from '../import/live/take-back.ts'
+import { isClusterNode } from '../import/refuse-cluster-node.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
@@ -20,6 +21,7 @@ import { TribRefusal } from '../refusal.ts'
 export const importLive: StepSpec<ImportLiveStep> = {
   async perform(step, context) {
     refuseBegun(step, context)
+    for (const operationId of context.stoppedImportIds ?? []) context.verification?.doubtForGood(stoppedImportWarning(operationId))
     const cue = new SwitchOverCue(context.askSwitchOver)
     const record = await CopyRecord.open(step.recordPath)
     try {
@@ -99,6 +101,7 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
   for (const [address, settings] of byServer(record.oldSettings)) {
     const wasKept = record.isSwitched
     await withNode(address, accessOf(context).servers, async (node) => {
+      if (await isClusterNode(node)) return onEvent({ kind: 'warning', text: `${node.name} is a cluster node now, so its settings stay as they are.` })
       if (await isReliedOn(node, settings)) {
         if (purpose === 'resume') return void stillLocked.push(node.name)
         onEvent({ kind: 'warning', text: `Another live import has switched over at ${node.name}, whose database takes writes again, too. Roll that one back as well, unless you have.` })

@@ -100,6 +100,8 @@ async function moveBack(touched: readonly number[], ends: Ends, context: StepCon
   await closeReturned(touched, await context.nodes.get(ends.targetId))
   const back = [...moved, ...started].sort((a, b) => a - b)
   if (back.length === 0) return
+  // An earlier rollback may have been stopped when it had just reset the source.
+  if ((await (await context.nodes.get(ends.sourceId)).view()).lines.length === 1) await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
   await tellSource(moved, ends, context)
   await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
   await moveThem({ sourceId: ends.targetId, targetId: ends.sourceId, slots: back }, context)

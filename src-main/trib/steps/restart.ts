@@ -12,6 +12,7 @@ import { refuseLosingNode } from '../safe-deletion.ts'
 import { serverFacts } from '../server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
+import { unlessGone } from '../verify/holders.ts'
 import { DivergenceWatch } from './diverged-replica.ts'
 
 const POLL_MS = 100
@@ -27,6 +28,7 @@ export const restart: StepSpec<RestartStep> = {
     const users = isDue ? await usersOf(node) : undefined
     const release = isDue ? (await serverFacts(node)).release : undefined
     const persistence = isDue ? await persistenceOf(node) : undefined
+    const unlikeBefore = isDue ? await usersUnlikeOthers(node, context) : undefined
     const divergence = isDue ? await askForRestart(step, node, context) : undefined
     await waitFor(context, () => lackOfReturn(nodeId, context), RETURN_TIMEOUT_MS, POLL_MS)
     await divergence?.refuseKeptData()
@@ -34,6 +36,7 @@ export const restart: StepSpec<RestartStep> = {
     if (persistence !== undefined) await doubtLostPersistence(await context.nodes.get(nodeId), persistence, context)
     if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, release, context)
     else if (step.userNames !== undefined) await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
+    if (unlikeBefore !== undefined) await refuseOutdatedUsers(await context.nodes.get(nodeId), unlikeBefore, context)
   },
   undo: async () => undefined,
 }
@@ -94,6 +97,24 @@ async function refuseLostUsers(node: TribNode, before: Users, formerRelease: str
   const isUpgraded = (await serverFacts(node)).release !== formerRelease
   if (isUpgraded && names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubtForGood(text)
   throw lostUsers(text)
+}
+
+/** Users that were changed at all running nodes come back as they were at one that was down, or had not saved them. */
+async function refuseOutdatedUsers(node: TribNode, unlikeBefore: readonly string[], context: StepContext): Promise<void> {
+  const names = (await usersUnlikeOthers(node, context)).filter((name) => !unlikeBefore.includes(name))
+  if (names.length > 0) throw lostUsers(`These ACL users were changed at other nodes while ${node.name} restarted, and not at this one: ${names.map(keyText).join(', ')}.`)
+}
+
+/** The users that a node has in a way that no other has. Between releases only logins count, as rules may be listed in other words. */
+async function usersUnlikeOthers(node: TribNode, { nodes }: StepContext): Promise<string[]> {
+  const [own, { release }] = await Promise.all([usersOf(node), serverFacts(node)])
+  if (own === undefined) return []
+  const found = await Promise.all((await nodes.othersThan(node)).map((other) => unlessGone(async () => {
+    const [theirs, facts] = await Promise.all([usersOf(other), serverFacts(other)])
+    return theirs && changedUsers(own, theirs).filter((name) => facts.release === release || loginOf(own.get(name)) !== loginOf(theirs.get(name)))
+  })))
+  const [first = [], ...rest] = found.filter((names) => names !== undefined)
+  return first.filter((name) => rest.every((names) => names.includes(name)))
 }
 
 function lostUsers(text: string): TribRefusal {

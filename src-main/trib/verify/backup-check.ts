@@ -12,7 +12,8 @@ import { failureLines } from './report.ts'
 import type { Snapshot } from './snapshot.ts'
 import { isDisturbed, judge, keyCountOf, type Evidence } from './verdict.ts'
 
-const MOVE_COMMANDS = ['migrate', 'restore-asking', 'cluster|setslot', 'cluster|syncslots']
+/** MIGRATE shows as RESTORE-ASKING at its target. */
+const MOVE_COMMANDS = ['restore-asking', 'cluster|setslot', 'cluster|syncslots']
 
 export interface CheckedBackup {
   readonly keyCount: number

@@ -1,4 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect } from 'vitest'
 import { tagOfSlot } from '../../support/people-data/slot-tags.ts'
 import { type Finished, slotscope } from '../../support/program.ts'
@@ -31,6 +33,13 @@ export async function slowMigration(cluster: TribCluster, slot: number, ...optio
   const move = await startMove(cluster, String(slot), ...options)
   await until('the snapshot has begun', async () => (await forks()) !== before, 30_000)
   return move
+}
+
+/** Leaves the journal of an operation as if its process had been killed in its step. @param name how its id begins */
+export function forgetEnd(cluster: TribCluster, name: string): void {
+  const folder = join(cluster.journalFolder, 'slotscope', 'trib')
+  const journal = join(folder, readdirSync(folder).find((file) => file.startsWith(name) && file.endsWith('.jsonl'))!)
+  writeFileSync(journal, readFileSync(journal, 'utf8').replaceAll(/^\{"record":"(done|end)".*\n/gm, ''))
 }
 
 /** The one operation that has not ended. */

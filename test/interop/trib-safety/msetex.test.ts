@@ -28,9 +28,10 @@ it.skipIf(isKindMissing('valkey-9', 'MSETEX'))('Valkey 9.1, which does not redir
   const { source, target, move } = await filled('valkey-9')
   const refused = await whileWriting(source, move)
   expect([refused.code, refused.stderr, await slotsAt(source)]).toEqual([1, expect.stringContaining('Clients send MSETEX'), '0-5460'])
-  const moving = move('--throttle', '5')
+  const moving = move('--throttle', '4', '--pipeline', '1')
   await until('keys arrive', async () => (await sizesOf(target))[0]! > 0, 30_000)
   await write(source)
+  expect(await slotsAt(source)).not.toBe('2-5460')
   const { code, stdout } = await moving
   expect([code, stdout.includes('[OK] Verified'), stdout]).toEqual([0, false, expect.stringContaining('Those writes may be lost')])
 })

@@ -1,5 +1,4 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../support/free-ports.ts'
 import { startNode, type TestNode } from '../../support/redis-nodes.ts'
@@ -8,7 +7,7 @@ import { until } from '../../support/until.ts'
 import { startSentinel } from '../sentinel/real-sentinel.ts'
 import type { TribCluster } from '../trib-cluster.ts'
 import { withServer } from './import-lab.ts'
-import { expectSuccess } from './move-lab.ts'
+import { expectSuccess, forgetEnd } from './move-lab.ts'
 
 const KIND = 'redis-7.4'
 
@@ -93,9 +92,9 @@ it.skipIf(isKindMissing(KIND, 'two imports of one server'))('a resumed live impo
   const imported = await cluster.trib(...from, '--live', '--yes')
   const operation = /trib rollback (\S+)/.exec(imported.stdout)![1]!
   // As if it had been killed between its lock and its last words.
-  const [record, journal] = [/This needs (\S+)\. /.exec(imported.stdout)![1]!, join(cluster.journalFolder, 'slotscope', 'trib', `${operation}.jsonl`)]
+  const record = /This needs (\S+)\. /.exec(imported.stdout)![1]!
   writeFileSync(record, readFileSync(record, 'utf8').replace('["switched"]\n', ''))
-  writeFileSync(journal, readFileSync(journal, 'utf8').replaceAll(/^\{"record":"(done|end)".*\n/gm, ''))
+  forgetEnd(cluster, operation)
   await importLive(cluster, '--from', `127.0.0.1:${server.port}`, '--from-db', '1')
   expect((await cluster.trib('resume', operation, '--yes')).stdout).toContain('go on refusing writes')
   expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('Roll that one back as well')

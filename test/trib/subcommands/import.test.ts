@@ -46,10 +46,10 @@ describe('trib import', () => {
   it('finds that out even if it may not ask', async () => {
     cluster.lone.next(/^INFO cluster/, new Error('NOPERM no'), Infinity)
     await expect(importKeys()).rejects.toMatchObject(REFUSED)
-    cluster.lone.next(/^ASKING/, new Error('ERR This instance has cluster support disabled'))
-    expect(await importKeys()).toBe('done')
     cluster.lone.next(/^ASKING/, new Error('NOPERM nor that'))
     await expect(importKeys()).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7000 replied to INFO: NOPERM no'] })
+    cluster.lone.next(/^ASKING/, new Error('ERR This instance has cluster support disabled'), Infinity)
+    expect(await importKeys()).toBe('done')
   })
 
   it('says whose password is missing', async () => {

@@ -10,7 +10,7 @@ import { SENTINEL_SECRETS } from '../../command-line/options.ts'
 import { refusalOfFailure, TribRefusal } from '../../refusal.ts'
 import { TribNode, type TribAccess } from '../../trib-node.ts'
 import { unlessGone } from '../../verify/holders.ts'
-import { connectSource } from '../import-source.ts'
+import { logInAtSource } from '../import-source.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
 import { chooseName, watchedNames } from './sentinel-words.ts'
 import type { SourcePlace } from '../../plan/step.ts'
@@ -76,7 +76,7 @@ export async function roleOf(node: TribNode): Promise<ReturnType<typeof reportOf
 }
 
 async function isSentinelAt(address: NodeAddress, access: TribAccess): Promise<boolean> {
-  const node = await connectSource({ ...address, db: 0 }, access)
+  const node = await logInAtSource({ ...address, db: 0 }, access)
   try {
     return (await roleOf(node)).isSentinel
   } finally {

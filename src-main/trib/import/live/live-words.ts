@@ -20,6 +20,10 @@ export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   ]
 }
 
+export function stoppedImportWarning(operationId: string): string {
+  return `Operation ${operationId} has left copies of the same server's keys. Those that were deleted there since stay in the cluster.`
+}
+
 export function keptCopiesWarning(source: string, keys: readonly Bytes[]): string {
   return `${source} no longer has ${counted(keys.length, 'key')} that clients have changed in the cluster, as even PFCOUNT and SORT do. They stay there: ${namesOf(keys, keys.length)}`
 }

@@ -13,6 +13,7 @@ import { LiveLibraries } from './live-libraries.ts'
 import { LiveSource } from './live-source.ts'
 import { counted } from '../../transcript/counted.ts'
 import { namesOf } from './live-words.ts'
+import { refuseSameData } from './same-data.ts'
 import { isLocked } from './source-lock.ts'
 
 const BATCH = 1000
@@ -44,6 +45,7 @@ export class TakeBack {
       await saveDifferingCopies({ source, cluster, record, context })
       const stayed: Bytes[] = []
       const keys = [...record.keys()]
+      await refuseSameData(source.node, cluster, record, context)
       for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
       await new LiveLibraries(record, context, step.replace).takeBack(source.node)
       await restoreOverwritten(source.node, context)

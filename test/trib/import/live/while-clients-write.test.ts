@@ -426,6 +426,7 @@ describe('finding the source', () => {
 
   it('goes from a replica to its primary and back for a user who may not run INFO', async () => {
     for (const node of old.nodes) node.next(/^INFO/, NO, Infinity)
+    for (const node of old.nodes) node.next(/^ASKING/, new Error('ERR This instance has cluster support disabled'), Infinity)
     for (const node of old.nodes) node.next(/^SELECT 1/, new Error('ERR DB index is out of range'), Infinity)
     source.next(/^ROLE$/, ['master', 0, [['127.0.0.1', '7002', '0']]], Infinity)
     replica.next(/^ROLE$/, ['slave', '127.0.0.1', 7001, 'connected', 0], Infinity)
@@ -437,6 +438,14 @@ describe('finding the source', () => {
 
 describe('taking a live import back', () => {
   const KEEPS = 'The cluster keeps 1 key. What clients wrote there does not come back to 127.0.0.1:7001.'
+
+  it('deletes nothing if a proxy for the cluster answers at the address of the source', async () => {
+    source.keysIn().delete(C)
+    await run()
+    source.next(/^EXISTS /, () => Number(first.keysIn().has(A)), Infinity)
+    await expect(undoStep(step, contextOf())).rejects.toThrow('may lead to the cluster itself')
+    expect(inCluster()).toEqual({ [A]: 'a' })
+  })
 
   it.each<[string, () => unknown, number, string[]]>([
     ['nothing has changed', () => undefined, 2, []],
