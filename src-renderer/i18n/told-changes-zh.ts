@@ -159,6 +159,7 @@ const WARNINGS: readonly Rule[] = [
   [/^These ACL users were changed at other nodes while (\S+) restarted, and not at this one: (.+?)\.(?:\s.*)?$/s, (node, names) => `${node} 重启期间，这些 ACL 用户在其他节点上被修改，而该节点上没有：${names}。`],
   [/^Key (.+) went at (\S+) with its copy in the cluster.*$/s, (key, source) => `删除集群中的副本时，${source} 上的键 ${key} 也消失了，因此该地址可能指向集群本身。该键已放回，没有删除任何内容。`],
   [/^Node (\S+) knows no other node, but a cluster still contacts it\..*$/s, (node) => `节点 ${node} 不认识其他节点，但仍有一个集群在联系它。如果它获得槽，那个集群可能会删除这些槽中的键。请在那个集群的各节点上对它执行 CLUSTER FORGET，或用 CLUSTER MEET 让它回到那个集群。`],
+  [/^This user may not run MIGRATE at (\S+), or it was renamed\..*$/s, (node) => `此用户无权在 ${node} 上执行 MIGRATE，或该命令已被重命名。迁移可能因此中止，并留下未关闭的槽。`],
   [/^An atomic migration loads the function libraries of (\S+) at (\S+), .*$/, (source, target) => `原子迁移会把 ${source} 的函数库加载到 ${target}，覆盖期间在那里部署的代码。`],
   [/^(\S+) has kept no (AOF|RDB) file since its restart.*$/, (node, file) => `${node} 重启后不再保存 ${file} 文件。该设置是否没有写入配置文件？`],
   [/^(\S+) no longer has (\d+) keys? that clients have changed in the cluster.* They stay there: (.+)$/s, (source, count, names) => `${source} 上已没有 ${count} 个键，但客户端在集群中改动过它们（PFCOUNT 和 SORT 也算改动），因此它们留在集群中：${names}`],

@@ -165,10 +165,10 @@ describe('a key that arrived although nobody heard of it', () => {
   const atTarget = async (...command: [string, ...string[]]): Promise<unknown> => (await Promise.all([target.redis.call('ASKING'), target.redis.call(...command)]))[1]
   /** MIGRATE brings the key, and its answer is lost. @param beforeClearing what a client does before anything is done about it */
   const failAfterArrival = async (key: string, beforeClearing: () => unknown = () => undefined): Promise<string> => {
-    beforeCommand(/MIGRATE 127/, async (node) => {
+    beforeCommand(/MIGRATE 127.*KEYS ./, async (node) => {
       await source.redis.call('MIGRATE', '127.0.0.1', target.port, key, 0, 5000, 'COPY')
       vi.restoreAllMocks()
-      beforeCommand(/MIGRATE 127|DEL/, beforeClearing)
+      beforeCommand(/MIGRATE 127.*KEYS .|DEL/, beforeClearing)
       lost(node)
     }, source.port)
     const { operationId } = await failToMove(BY_MIGRATE)
@@ -225,11 +225,11 @@ describe('a slot that has a key with different values at both nodes, whose move 
   it('keeps both values: only its user can say which one stays', async () => {
     const [key] = keysOf(2, 1) as [string]
     await source.redis.set(key, 'of the source')
-    beforeCommand(/MIGRATE 127/, lost, source.port)
+    beforeCommand(/MIGRATE 127.*KEYS ./, lost, source.port)
     const { operationId } = await failToMove(BY_MIGRATE)
     vi.restoreAllMocks()
     await Promise.all([target.redis.call('ASKING'), target.redis.set(key, 'of the target')])
-    beforeCommand(/MIGRATE 127/, lost, source.port)
+    beforeCommand(/MIGRATE 127.*KEYS ./, lost, source.port)
     await expect(resumeOperation(operationId!, request(BY_MIGRATE))).rejects.toBeInstanceOf(TribRefusal)
     vi.restoreAllMocks()
     expect(await source.redis.get(key)).toBe('of the source')

@@ -37,6 +37,7 @@ async function importLive(session: TribSession): Promise<number> {
   const from = server ?? sentinel
   if (from === undefined) throw new UsageError('trib import --live needs --from host:port, the server to import from, or --from-sentinel host:port')
   if (server !== undefined && sentinel !== undefined) throw new UsageError('Give --from or --from-sentinel, not both')
+  if (session.has('copy')) session.onEvent({ kind: 'warning', text: '--copy changes nothing here: a live import always leaves the keys at the source, which refuses writes after the switch-over.' })
   await importLiveFrom({
     ...session.overwritingRequest(seedOperand(session.args)),
     source: { address: nodeOperand(from), isSentinel: sentinel !== undefined, name: options.get('from-name'), db: numberOption(options, 'from-db', 0, 100_000) ?? 0 },

@@ -2,7 +2,9 @@ import { randomBytes } from 'node:crypto'
 import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import { inEachDatabase } from '../databases.ts'
+import { migrateCommand } from '../mover/migrate-command.ts'
 import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
+import { canCopySlots } from '../mover/slot-copier.ts'
 import { forbidsRestoring } from '../mover/target-probe.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
@@ -36,6 +38,19 @@ export async function refuseWithoutSelect(target: TribNode): Promise<void> {
 export async function refuseWithoutRestore(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
   if (slots.length === 0 || !(await forbidsRestoring(target, slots[0]!))) return
   if ((await countKeys(source, slots)).some((count) => count > 0)) throw lackOfRight('RESTORE-ASKING', target)
+}
+
+/**
+ * A move would stop with its slots open, and so would its rollback. Without keys, MIGRATE connects to nobody.
+ * @returns a warning where slots can also be copied, which often does without it
+ * @throws TribRefusal TARGET_REFUSES, ConnectFailure
+ */
+export async function refuseWithoutMigrate(source: TribNode, target: TribNode, slots: readonly number[]): Promise<string | undefined> {
+  const reply = await source.send(migrateCommand({ target: target.address, keys: [], timeoutMs: 1 }))
+  if (reply.type !== 'error' || !/^NOPERM .*'migrate'|unknown command/i.test(reply.message)) return undefined
+  const lack = `This user may not run MIGRATE at ${source.name}, or it was renamed.`
+  if ((await canCopySlots(source)) || (await countKeys(source, slots)).every((count) => count === 0)) return `${lack} The move and its rollback may stop with slots open, and then need a user who may run it.`
+  throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, '      Give a user who may (+migrate).'])
 }
 
 function lackOfRight(command: string, target: TribNode): TribRefusal {

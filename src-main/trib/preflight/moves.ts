@@ -2,7 +2,7 @@ import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
-import { refuseForbiddenKeys, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
+import { refuseForbiddenKeys, refuseWithoutMigrate, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
 import { checkFields, checkFunctions, checkLastSlot, checkPersistence, checkReplicas, checkTypes, checkWayBack } from './move-data.ts'
 import { checkAof, checkClocks, checkCommands, checkDatabases, checkMsetex, checkPendingEntries, checkSourceReplicas, checkThreads, checkTotal, checkUnsafeWrites, checkVersion, checkWrites } from './move-method.ts'
 import { checkReplicaRoom, checkRoom } from './move-room.ts'
@@ -38,22 +38,22 @@ export async function preflightMoves(moves: readonly ComingMove[], settings: Mov
     take(own, await checkUnsafeWrites(source, settings))
     take(own, await checkPendingEntries(source, own, settings))
   }))
-  for (const move of moves) if (move.slots.some((slot) => keyByKey.has(slot)) && (await mayGoAtomically(move, settings))) await refuseWithoutRights(move)
+  for (const move of moves) if (move.slots.some((slot) => keyByKey.has(slot)) && (await mayGoAtomically(move, settings))) take([move], await refuseWithoutRights(move))
   return { keyByKey, warnings: [...warnings] }
 }
 
 /** A move that another check sends key by key is asked when all have run. */
 async function checkRights(move: ComingMove, settings: MoveSettings): Promise<Finding> {
-  if (!(await mayGoAtomically(move, settings))) await refuseWithoutRights(move)
-  return {}
+  return (await mayGoAtomically(move, settings)) ? {} : refuseWithoutRights(move)
 }
 
 async function mayGoAtomically({ source, target }: ComingMove, settings: MoveSettings): Promise<boolean> {
   return whyAskedForKeys(settings) === undefined && (await commonDialect(source, target)) !== undefined
 }
 
-async function refuseWithoutRights({ source, target, slots }: ComingMove): Promise<void> {
+async function refuseWithoutRights({ source, target, slots }: ComingMove): Promise<Finding> {
   await refuseWithoutSelect(target)
   await refuseWithoutRestore(source, target, slots)
   await refuseForbiddenKeys(source, target, slots)
+  return { warning: await refuseWithoutMigrate(source, target, slots) }
 }

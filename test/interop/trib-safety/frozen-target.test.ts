@@ -84,5 +84,5 @@ it.skipIf(!has('redis-7.4'))('MIGRATE waits only briefly for a target with a rep
   await target.call('acl', 'setuser', 'default', '-config')
   expectSuccess(await cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0', '--yes', '--pipeline', '5'))
   const commands = ((await source.call('slowlog', 'get', 10_000)) as [number, number, number, string[]][]).map((entry) => entry[3])
-  expect([...new Set(commands.filter(([name]) => name === 'MIGRATE').map((words) => words[5]))]).toEqual(['1500'])
+  expect([...new Set(commands.filter((words) => words[0] === 'MIGRATE' && words.at(-1) !== 'KEYS').map((words) => words[5]))]).toEqual(['1500'])
 })

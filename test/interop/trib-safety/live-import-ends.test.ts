@@ -23,6 +23,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect(await answers()).toEqual(['cluster', 'cluster', 'cluster'])
   })
 
+  it('says that --copy changes nothing', async () => {
+    const { cluster, from } = await withServer()
+    expect((await cluster.trib(...from, '--live', '--copy', '--dry-run')).stdout).toContain('--copy changes nothing')
+  })
+
   it('leaves its other function libraries to the clients of the cluster', async () => {
     const { cluster, server, from } = await withServer()
     for (const node of [server, cluster.nodes[0]!]) await node.call('function', 'load', library('shared'))
@@ -52,12 +57,13 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain('no longer has function library app')
   })
 
-  it('names a changed copy that stays although the source has deleted its key', async () => {
+  it.each([false, true])('names a changed copy that stays although the source has deleted its key (updated before: %s)', async (isUpdated) => {
     const { cluster, server, live } = await withServer()
     await server.call('pfadd', '{b}', 1, 2, 3)
     const running = live()
     await running.says('now follows')
     await cluster.nodes[0]!.call('pfcount', '{b}')
+    if (isUpdated) await server.call('pfadd', '{b}', 4).then(() => running.says('no switch-over until'))
     await server.call('del', '{b}')
     await running.says('They stay there: {b}')
     await running.end('SIGINT')

@@ -93,3 +93,11 @@ it.skipIf(isKindMissing('redis-7.4', WHAT))('a live import copies what its sourc
   await expect.poll(() => cluster.nodes[0]!.call('get', '{b}'), { timeout: 20_000 }).toBe('saved')
   await running.end('SIGINT')
 })
+
+it.each(([['redis-6.2', 0], ['valkey-8', 1], ['redis-7.4', 0]] as const).filter(([kind]) => !isKindMissing(kind, WHAT)))('a plan names a source of %s without MIGRATE, and ends with %i', async (kind, code) => {
+  const { cluster, source } = await threePrimaries(kind)
+  await source.call('set', '{b}', 'value')
+  await source.call('acl', 'setuser', 'default', '-migrate')
+  const planned = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--dry-run')
+  expect([planned.code, planned.stdout + planned.stderr]).toEqual([code, expect.stringContaining('may not run MIGRATE')])
+})

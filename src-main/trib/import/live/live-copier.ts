@@ -243,6 +243,8 @@ export class LiveCopier {
       const outcome = outcomes.get(key)!
       if (outcome.kind === 'done' && outcome.seal !== '') done.push({ key, seal: outcome.seal, expires: endsAtMs !== 0 })
       else if (outcome.kind === 'elsewhere') this.later.push(key)
+      // A copy that was changed stays on record, so that it is named if the source deletes its key.
+      else if (outcome.kind === 'taken' && record.get(key) !== undefined) done.push({ key, ...record.get(key)! })
       else gone.push(key)
       if (outcome.kind === 'taken') this.taken.add(key)
       else this.taken.delete(key)
