@@ -25,8 +25,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what
     expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('it will refuse writes after a restart')
   })
 
-  it('a backup fails if its seed has forgotten a primary', async () => {
-    const { cluster, source } = await threePrimaries('redis-7.4', 0, ['--cluster-require-full-coverage', 'no'])
+  // Since 7.2, the other nodes would forget it, too.
+  it.skipIf(isKindMissing('redis-6.2', 'a forgotten primary'))('a backup fails if its seed has forgotten a primary', async () => {
+    const { cluster, source } = await threePrimaries('redis-6.2', 0, ['--cluster-require-full-coverage', 'no'])
     await source.call('cluster', 'forget', cluster.ids[2]!)
     expect(await cluster.trib('backup', cluster.address(0), join(cluster.journalFolder, 'backup'))).toMatchObject({ code: 1, stderr: expect.stringContaining(`does not know master ${cluster.address(2)}`) })
   })
