@@ -69,8 +69,8 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isKindMissing('redis-7.2', W
     await spare.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
     await replicateByHand()
     await until('the primary knows its replica', async () => (await primary.text('cluster', 'nodes')).includes('slave'))
-    const { code } = await slotscope(['trib', 'failover', cluster.address(3), '--yes', '--user', 'limited', '-a', 'secret'], { env: { XDG_DATA_HOME: cluster.journalFolder }, timeoutMs: 60_000 })
-    expect([code, await stateOf(primary)]).toEqual([1, ['master', KEY_COUNT]])
+    const { code, stderr } = await slotscope(['trib', 'failover', cluster.address(3), '--yes', '--user', 'limited', '-a', 'secret'], { env: { XDG_DATA_HOME: cluster.journalFolder }, timeoutMs: 60_000 })
+    expect([code, stderr, await stateOf(primary)]).toEqual([1, expect.stringContaining(`The link of replica ${cluster.address(3)}`), ['master', KEY_COUNT]])
   })
 
   it('is not added if it cannot load what its primary sends, nor promoted by fix', async () => {
