@@ -20,7 +20,6 @@ const COUNTS_ALL_LINKS_SINCE = 7_002_000
  * @throws TribRefusal NOT_REPAIRED, ConnectFailure
  */
 export async function refuseForgottenNodes(members: readonly LoadedNode[], signal: AbortSignal | undefined): Promise<void> {
-  for (const member of members) if (member.lines.length === 1) await refuseFormerMember(member)
   if (!(await Promise.all(members.map(mayHaveForgotten))).includes(true)) return
   // In this order, pings between the two readings can only lower the growth.
   const sentCount = await pingsOf(members, 'sent')

@@ -4,7 +4,7 @@ import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
 import { contestedSlots, openSlotFindings, uncoveredSlots } from '../findings.ts'
-import { refuseForgottenNodes } from '../forgotten-nodes.ts'
+import { refuseForgottenNodes, refuseFormerMember } from '../forgotten-nodes.ts'
 import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
 import { splitHeadline, type SplitKeys } from '../mover/split-keys.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
@@ -165,6 +165,7 @@ class FixRun {
     const { onEvent } = this.request
     onEvent({ kind: 'finding', code: 'UNCOVERED_SLOTS', level: 'error', sentence: 'Not all 16384 slots are covered by nodes.', details: [] })
     await this.refuseUnreachable(view, 'slots coverage')
+    for (const member of view.loaded) if (member.lines.length === 1) await refuseFormerMember(member)
     if (this.request.withUnreachable !== true) await refuseForgottenNodes(view.loaded, this.request.signal)
     onEvent({ kind: 'step', text: 'Fixing slots coverage...' })
     const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, rangeCount(myself.slotRanges)]))

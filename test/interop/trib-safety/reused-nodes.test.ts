@@ -21,7 +21,7 @@ it.each((['redis-6.2', 'redis-7.4', 'valkey-9'] as const).filter((kind) => !isKi
   const { cluster, source } = await withReplicas(kind, [0], 2)
   await source.call('set', '{b}', 'value')
   await cluster.nodes[3]!.call('cluster', 'reset')
-  for (const args of [['fix', cluster.address(3)], ['create', ...[3, 4, 5].map((i) => cluster.address(i))]]) {
+  for (const args of [['fix', cluster.address(3)], ['fix', cluster.address(3), '--fix-with-unreachable-masters'], ['create', ...[3, 4, 5].map((i) => cluster.address(i))]]) {
     expect(await cluster.trib(...args, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('a cluster still contacts it') })
   }
   expect(await source.call('get', '{b}')).toBe('value')
