@@ -43,7 +43,8 @@ export class SentSummary {
         let known = slotGroups.get(command[3])
         if (known === undefined || known.nodeId !== command[4]) slotGroups.set(command[3], (known = { nodeId: command[4], group: this.group(node, command.slice(3).join(' ')) }))
         known.group.slots.push(Number(command[2]))
-      } else if (last.isChange) this.addCommand(node, command)
+      } else if (keyCountOf(command) === 0) continue
+      else if (last.isChange) this.addCommand(node, command)
       isAnyChange ||= last.isChange
     }
     return isAnyChange
@@ -86,6 +87,7 @@ function setsSlot([name = '', second = '']: readonly Bytes[]): boolean {
   return asciiLower(name) === 'cluster' && asciiLower(second) === 'setslot'
 }
 
+/** 0 for a MIGRATE without keys, which only asks for the right to run it. */
 function keyCountOf(command: readonly Bytes[]): number {
   if (asciiLower(command[0]!) !== 'migrate') return 1
   const at = command.indexOf('KEYS')
