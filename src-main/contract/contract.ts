@@ -4,6 +4,7 @@ import { bulkSchemas, type BulkAnswers, type BulkEvents } from './bulk.ts'
 import { clientRedirectSchemas, type ClientRedirectAnswers, type ClientRedirectEvents } from './client-redirects.ts'
 import { connectionSchemas, type ConnectionAnswers, type ConnectionEvents } from './connections.ts'
 import { deploySchemas, type DeployAnswers } from './deploy.ts'
+import { reviewSchemas, type ReviewAnswers } from './review.ts'
 import { drillSchemas, type DrillAnswers, type DrillEvents } from './drills.ts'
 import { figureSchemas, type FigureAnswers, type FigureEvents } from './figures.ts'
 import { gossipSchemas, type GossipAnswers, type GossipEvents } from './gossip.ts'
@@ -33,6 +34,7 @@ export const callSchemas = {
   ...clientRedirectSchemas,
   ...connectionSchemas,
   ...deploySchemas,
+  ...reviewSchemas,
   ...drillSchemas,
   ...gossipSchemas,
   ...labSchemas,
@@ -54,7 +56,7 @@ export const callSchemas = {
 } as const
 
 /** Answer types by call name. */
-export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers,
+export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, ReviewAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers,
   KeyAnswers, ValueAnswers, BulkAnswers, SizeAnswers, FigureAnswers, ListeningAnswers, TourAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */

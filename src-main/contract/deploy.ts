@@ -1,15 +1,11 @@
 import * as v from 'valibot'
-import type { DeployFile, Review } from '../deploy/deploy-data.ts'
+import type { DeployFile } from '../deploy/deploy-data.ts'
 import { id, port } from './fields.ts'
 
-/* Files that deploy a cluster: writing them, and reviewing those that somebody else wrote. */
+/* Writing the files that deploy a cluster. */
 
 const count = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most))
 const text = (mostChars: number) => v.pipe(v.string(), v.maxLength(mostChars))
-
-/** Other files of a folder are not read. */
-export const REVIEWED_NAMES = /(\.(ya?ml|conf|sh)|(^|\/)\.env)$/i
-export const MOST_REVIEWED = { files: 1000, chars: 4_000_000 } as const
 
 const choices = {
   format: v.picklist(['compose', 'redis-conf', 'systemd', 'kubernetes']),
@@ -24,11 +20,9 @@ export const deploySchemas = {
   'deploy.preview': v.object(choices),
   /** Writes the same files. A folder that is only a name lies in the user's home folder. */
   'deploy.save': v.object({ ...choices, folder: v.pipe(text(4096), v.minLength(1)) }),
-  'deploy.review': v.object({ files: v.pipe(v.array(v.object({ path: text(4096), text: text(MOST_REVIEWED.chars) })), v.maxLength(MOST_REVIEWED.files)) }),
 } as const
 
 export interface DeployAnswers {
   'deploy.preview': readonly DeployFile[]
   'deploy.save': { readonly folder: string; readonly fileCount: number }
-  'deploy.review': Review
 }

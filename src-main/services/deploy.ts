@@ -1,8 +1,7 @@
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import type { ValidArgument } from '../contract/contract.ts'
-import { type DeployAnswers, MOST_REVIEWED } from '../contract/deploy.ts'
-import { Refusal } from '../contract/errors.ts'
+import type { DeployAnswers } from '../contract/deploy.ts'
 import { type Blueprint, plannedBlueprint } from '../deploy/blueprint.ts'
 import type { DeployFile } from '../deploy/deploy-data.ts'
 import { asciiTrim } from '../engine/ascii.ts'
@@ -30,9 +29,5 @@ export function deployCalls(connections: Connections): CallTable<keyof DeployAns
   return {
     'deploy.preview': (choices) => refusing(filesOf(choices)),
     'deploy.save': ({ folder, ...choices }) => refusing(save(choices, folder)),
-    'deploy.review': async ({ files }) => {
-      if (files.reduce((sum, { text }) => sum + text.length, 0) > MOST_REVIEWED.chars) throw new Refusal('BAD_REQUEST', 'these files are too large to be a deployment')
-      return (await import('../deploy/review/review.ts')).reviewFiles(files)
-    },
   }
 }

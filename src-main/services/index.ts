@@ -15,6 +15,7 @@ import { clientRedirectCalls, ClientRedirects } from './client-redirects.ts'
 import { connectionCalls } from './connection.ts'
 import { Connections } from './connections.ts'
 import { deployCalls } from './deploy.ts'
+import { reviewCalls } from './review.ts'
 import { dispatch } from './dispatch.ts'
 import { drillCalls, Rehearsals } from './drills.ts'
 import { EventOutbox } from './event-outbox.ts'
@@ -94,6 +95,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...partitionCalls(connections, keySets),
     ...proxyCalls(new Proxies(connections)),
     ...deployCalls(connections),
+    ...reviewCalls(),
     ...drillCalls(rehearsals),
     ...gossipCalls(gossip),
     ...dataCalls(grounds, bulk),

@@ -16,6 +16,7 @@ import { sandboxNodesEn } from './sandbox-nodes-en.ts'
 import { schemesEn } from './schemes-en.ts'
 import { proxyEn } from './proxy-en.ts'
 import { deployEn } from './deploy-en.ts'
+import { reviewEn } from './review-en.ts'
 import { drillsEn } from './drills-en.ts'
 import { faultsEn } from './faults-en.ts'
 import { keysEn } from './keys-en.ts'
@@ -53,6 +54,7 @@ export const en = {
   ...schemesEn,
   ...proxyEn,
   ...deployEn,
+  ...reviewEn,
   ...drillsEn,
   ...faultsEn,
   ...gossipEn,

@@ -18,6 +18,7 @@ import { sandboxNodesZh } from './sandbox-nodes-zh.ts'
 import { schemesZh } from './schemes-zh.ts'
 import { proxyZh } from './proxy-zh.ts'
 import { deployZh } from './deploy-zh.ts'
+import { reviewZh } from './review-zh.ts'
 import { drillsZh } from './drills-zh.ts'
 import { faultsZh } from './faults-zh.ts'
 import { keysZh } from './keys-zh.ts'
@@ -52,6 +53,7 @@ export const zhCN: Messages = {
   ...schemesZh,
   ...proxyZh,
   ...deployZh,
+  ...reviewZh,
   ...drillsZh,
   ...faultsZh,
   ...gossipZh,

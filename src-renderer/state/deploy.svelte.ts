@@ -1,8 +1,9 @@
 import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { DeployAnswers } from '../../src-main/contract/deploy.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
-import type { DeployFile, DeployFormat, Review } from '../../src-main/contract/model.ts'
+import type { DeployFile, DeployFormat } from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
+import { FileReview } from './file-review.svelte.ts'
 
 type Choices = CallArgument<'deploy.preview'>
 
@@ -13,12 +14,13 @@ export class Deploy {
   preview = $state.raw<Result<readonly DeployFile[]> | undefined>(undefined)
   shownPath = $state('')
   saved = $state.raw<Result<DeployAnswers['deploy.save']> | undefined>(undefined)
-  review = $state.raw<{ readonly name: string; readonly result: Result<Review> } | undefined>(undefined)
+  readonly review: FileReview
   readonly #bridge: Bridge
   #previewed: Choices | undefined
 
   constructor(bridge: Bridge) {
     this.#bridge = bridge
+    this.review = new FileReview(bridge)
   }
 
   /** @param connectionId of the cluster that is shown, if one is */
@@ -38,9 +40,5 @@ export class Deploy {
 
   async save(choices: Choices, folder: string): Promise<void> {
     this.saved = await this.#bridge.call('deploy.save', { ...choices, folder })
-  }
-
-  async showReview(name: string, files: readonly DeployFile[]): Promise<void> {
-    this.review = { name, result: await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })) }) }
   }
 }

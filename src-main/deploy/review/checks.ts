@@ -1,5 +1,5 @@
 import { isLoopback } from '../../explorer/address.ts'
-import type { ReviewCode } from '../deploy-data.ts'
+import type { ReviewCode } from './review-data.ts'
 import { UNSET } from './compose-values.ts'
 import type { Findings } from './findings.ts'
 import { isOn, type NodeSetup, portsOf, valueOf } from './node-setup.ts'

@@ -1,4 +1,4 @@
-import type { ReviewCode, ReviewFinding } from '../deploy-data.ts'
+import type { ReviewCode, ReviewFinding } from './review-data.ts'
 
 type Wording = readonly [level: ReviewFinding['level'], words: (detail: string) => string]
 

@@ -1,6 +1,7 @@
 import { posix } from 'node:path'
 import { isLoopback, parseAddress } from '../../explorer/address.ts'
-import type { DeployFile, Review, ReviewedNode } from '../deploy-data.ts'
+import type { DeployFile } from '../deploy-data.ts'
+import type { Review, ReviewedNode } from './review-data.ts'
 import { announcedHost, checkNodes, machineOf } from './checks.ts'
 import { readCompose } from './compose-nodes.ts'
 import { shellWords } from './compose-values.ts'

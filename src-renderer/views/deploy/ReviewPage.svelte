@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MOST_REVIEWED, REVIEWED_NAMES } from '../../../src-main/contract/deploy.ts'
+  import { MOST_REVIEWED, REVIEWED_NAMES } from '../../../src-main/contract/review.ts'
   import EmptyState from '../../components/EmptyState.svelte'
   import Failure from '../../components/Failure.svelte'
   import FileButton from '../../components/FileButton.svelte'
@@ -9,17 +9,17 @@
   import ReviewResult from './ReviewResult.svelte'
 
   const app = getApp()
-  const deploy = app.deploy
-  const text = $derived(app.messages.deploy.review)
+  const review = app.deploy.review
+  const text = $derived(app.messages.fileReview)
   /** As many tutorials have it: no bus ports, and no announced address. */
   const EXAMPLE = `services:\n${[1, 2, 3, 4, 5, 6].map((n) => `  redis-${n}:\n    image: redis:7.2\n    command: redis-server --cluster-enabled yes${n === 6 ? '' : ' --cluster-announce-ip 192.168.1.20'} --port 700${n}\n    ports: ['700${n}:700${n}']\n`).join('')}`
 
   async function open(name: string, files: readonly File[]) {
     if (files.length > MOST_REVIEWED.files || files.reduce((sum, { size }) => sum + size, 0) > MOST_REVIEWED.chars) {
-      deploy.review = { name, result: { ok: false, code: 'REFUSED', message: text.tooLarge } }
+      review.shown = { name, result: { ok: false, code: 'REFUSED', message: text.tooLarge } }
       return
     }
-    await deploy.showReview(name, await Promise.all(files.map(async (file) => ({ path: file.webkitRelativePath.replace(/^[^/]*\//, '') || file.name, text: await readTextFile(file) }))))
+    await review.show(name, await Promise.all(files.map(async (file) => ({ path: file.webkitRelativePath.replace(/^[^/]*\//, '') || file.name, text: await readTextFile(file) }))))
   }
 
   function openFolder(all: readonly File[]) {
@@ -32,15 +32,15 @@
     <div class="actions">
       <FileButton label={text.folder} kind="folder" testId="review-folder" onchoose={openFolder} />
       <FileButton label={text.files} kind="files" testId="review-files" onchoose={(files) => void open(files.map(({ name }) => name).join(', '), files)} />
-      <button type="button" class="button" data-testid="review-example" onclick={() => void deploy.showReview(text.exampleName, [{ path: 'compose.yaml', text: EXAMPLE }])}>{text.example}</button>
+      <button type="button" class="button" data-testid="review-example" onclick={() => void review.show(text.exampleName, [{ path: 'compose.yaml', text: EXAMPLE }])}>{text.example}</button>
     </div>
   {/snippet}
-  {#if deploy.review === undefined}
+  {#if review.shown === undefined}
     <EmptyState icon="search" title={text.empty} hint={text.emptyHint} />
-  {:else if deploy.review.result.ok}
-    <ReviewResult name={deploy.review.name} review={deploy.review.result.value} />
+  {:else if review.shown.result.ok}
+    <ReviewResult name={review.shown.name} review={review.shown.result.value} />
   {:else}
-    <Failure failure={deploy.review.result} testId="review-failure" />
+    <Failure failure={review.shown.result} testId="review-failure" />
   {/if}
 </LabSheet>
 

@@ -5,7 +5,7 @@
 
   const { name, review }: { name: string; review: Review } = $props()
   const app = getApp()
-  const text = $derived(app.messages.deploy.review)
+  const text = $derived(app.messages.fileReview)
   const { nodes, shape, findings } = $derived(review)
   const hasContainers = $derived(nodes.some(({ published }) => published !== undefined))
   /** The same fault with another port at each node is one finding to the reader. */

@@ -1,0 +1,17 @@
+import type { Result } from '../../src-main/contract/errors.ts'
+import type { DeployFile, Review } from '../../src-main/contract/model.ts'
+import type { Bridge } from '../bridge.ts'
+
+/** The review of a deployment's files. */
+export class FileReview {
+  shown = $state.raw<{ readonly name: string; readonly result: Result<Review> } | undefined>(undefined)
+  readonly #bridge: Bridge
+
+  constructor(bridge: Bridge) {
+    this.#bridge = bridge
+  }
+
+  async show(name: string, files: readonly DeployFile[]): Promise<void> {
+    this.shown = { name, result: await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })) }) }
+  }
+}
