@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { ConnectionReport, NatProposal, SecretKeeping } from '../explorer/connect/connection-data.ts'
 import type { ConnectionProfile, Environment, TlsProfile } from '../explorer/connect/profile.ts'
 import type { ServerKind } from '../explorer/topology.ts'
-import { address, host, id, port } from './fields.ts'
+import { address, db, host, id, port } from './fields.ts'
 
 /* Connections: opening, testing, marking and saving them. */
 
@@ -23,6 +23,12 @@ const draft = {
   moreSeeds: v.optional(v.pipe(v.array(address), v.maxLength(31))),
   username: v.optional(text(512)),
   password: secret,
+  db: v.optional(db),
+  /** The name under which the sentinels at these addresses watch the primary. It may be left out if they watch only one. */
+  sentinelGroup: v.optional(text(512)),
+  /** Without these two, sentinels get the login of the servers. */
+  sentinelUsername: v.optional(text(512)),
+  sentinelPassword: secret,
   environment: v.optional(environment),
   color: v.optional(color),
   readOnly: v.optional(v.boolean()),
@@ -81,6 +87,10 @@ export interface ConnectionInfo {
   readonly port: number
   /** The ACL user; undefined for the default one. */
   readonly username: string | undefined
+  /** The database that it was opened with. */
+  readonly db: number
+  /** Only for a connection to a sentinel. `group` is the one that it was opened with, or the only one; else each call has to name one. */
+  readonly sentinel?: { readonly group: string | undefined; readonly username: string | undefined; readonly hasPassword: boolean } | undefined
   readonly kind: ServerKind
   readonly status: 'connecting' | 'open' | 'broken' | 'closed'
   /** When it got this status, in Unix milliseconds. */

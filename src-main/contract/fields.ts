@@ -8,6 +8,9 @@ export const host = v.pipe(v.string(), v.minLength(1), v.maxLength(255), v.regex
 export const address = v.object({ host, port })
 export const slot = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(16383))
 export const key = v.pipe(v.string(), v.maxLength(65536))
+export const db = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999))
+/** Without one, a call means the database and the Sentinel group that the connection was opened with. */
+export const keyspace = v.optional(v.object({ db, group: v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(512))), fromReplica: v.optional(v.boolean()) }))
 export const scanSpeed = v.picklist(['gentle', 'normal', 'fast'])
 export const keyFilter = v.object({
   pattern: v.pipe(v.string(), v.maxLength(4096)),

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
+import type { Databases, Destination } from '../explorer/reach/reach-data.ts'
 import type { KeyFacts, KeyListView } from '../keys/browse/browse-data.ts'
-import { id, key, keyFilter, scanSpeed } from './fields.ts'
+import { id, key, keyFilter, keyspace, scanSpeed } from './fields.ts'
 
 /* The list of keys. A page has one search at a time, whose keys stay with the services. Names are written as `exactText` writes them. */
 
@@ -13,14 +14,18 @@ const separator = v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(16))
 
 export const keySchemas = {
   /** Ends the page's last search and begins a new one. */
-  'keys.search': v.object({ connectionId: id, filter: keyFilter, separator, speed: scanSpeed }),
+  'keys.search': v.object({ connectionId: id, keyspace, filter: keyFilter, separator, speed: scanSpeed }),
   'keys.rows': v.object({ searchId: id, first: count, count: v.pipe(count, v.maxValue(MOST_ROWS)), speed: scanSpeed }),
   'keys.pause': v.object({ searchId: id, isPaused: v.boolean() }),
   'keys.arrange': v.object({ searchId: id, separator }),
   'keys.fold': v.object({ searchId: id, folder: key, isOpen: v.boolean() }),
   /** Tells the list of a key that the user has made, renamed or deleted. */
   'keys.note': v.object({ searchId: id, added: v.optional(key), removed: v.optional(key) }),
-  'keys.facts': v.object({ connectionId: id, names: v.pipe(v.array(key), v.maxLength(MOST_ROWS)) }),
+  'keys.facts': v.object({ connectionId: id, keyspace, names: v.pipe(v.array(key), v.maxLength(MOST_ROWS)) }),
+  /** The databases of a keyspace's servers, and how many keys each has. */
+  'keys.databases': v.object({ connectionId: id, keyspace }),
+  /** The servers that get the commands for one key, or for any. It asks no server. */
+  'keys.destination': v.object({ connectionId: id, keyspace, key: v.optional(key) }),
 } as const
 
 export interface KeyAnswers {
@@ -31,4 +36,6 @@ export interface KeyAnswers {
   'keys.fold': null
   'keys.note': null
   'keys.facts': readonly KeyFacts[]
+  'keys.databases': Databases
+  'keys.destination': Destination
 }

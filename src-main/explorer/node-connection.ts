@@ -23,7 +23,7 @@ export interface NodeConnectionOptions {
   readonly path?: NetworkPath | undefined
   /** 3 sends HELLO 3. A server that does not know HELLO stays at RESP2. */
   readonly protocol?: 2 | 3 | undefined
-  /** Database to SELECT. Cluster mode only has 0. */
+  /** Database to SELECT. If the server refuses that, there is no connection. */
   readonly db?: number | undefined
   readonly connectTimeoutMs?: number | undefined
   /** How long a reply may take; undefined sets no limit, which blocking commands need. */
@@ -245,7 +245,7 @@ export class NodeConnection {
     const auth = authCommand(options.credentials)
     if (auth) await this.login(auth, timeoutMs)
     if (options.protocol === 3) await this.send(['HELLO', '3'], timeoutMs)
-    if (options.db !== undefined && options.db !== 0) await this.greetWith(['SELECT', String(options.db)], timeoutMs)
+    if (options.db !== undefined && options.db !== 0) await this.select(options.db, timeoutMs)
   }
 
   /** Sentinels often need no password although the servers that they watch do, so a sentinel may refuse it. */
@@ -256,10 +256,10 @@ export class NodeConnection {
     if (!isSentinelInfo(parseInfoFields(info))) throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
   }
 
-  private async greetWith(args: Bytes[], timeoutMs: number): Promise<void> {
-    const reply = await this.send(args, timeoutMs)
+  private async select(db: number, timeoutMs: number): Promise<void> {
+    const reply = await this.send(['SELECT', String(db)], timeoutMs)
     if (reply.type !== 'error') return
-    throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
+    throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, `SELECT ${db}: ${reply.message}`)
   }
 
   private write(args: readonly Bytes[]): void {

@@ -1,6 +1,7 @@
 import { parseClusterNodes, parseInfoFields, type ClusterNodeLine } from './cluster-nodes-text.ts'
 import { ConnectFailure, failureOfReply } from './connect-failure.ts'
 import type { NodeAddress } from './hop-trace.ts'
+import { databaseSizesIn } from './keyspace-info.ts'
 import type { ReplicationFacts } from './replication/replication-data.ts'
 import { replicationFactsIn } from './replication/replication-info.ts'
 import type { WatchAnswer, WatchConnection } from './watch-connection.ts'
@@ -10,6 +11,7 @@ export interface NodeProbe {
   readonly failure: ConnectFailure | undefined
   /** Commands that this user may not run. Their values are unknown, but the node still counts as healthy. */
   readonly barred: readonly string[]
+  /** Of all databases; only of database 0 for a user without INFO. */
   readonly keyCount: number | undefined
   readonly version: string | undefined
   readonly server: string | undefined
@@ -53,7 +55,7 @@ export async function probeNode(connection: WatchConnection, withView: boolean):
   const probe: NodeProbe = {
     failure: refusal?.ok === false ? failureOfReply(refusal.message, connection.address) : undefined,
     barred,
-    keyCount: size.ok ? Number(size.text) : undefined,
+    keyCount: size.ok ? databaseSizesIn(fields).reduce((sum, { db, keyCount }) => (db === 0 ? sum : sum + keyCount), Number(size.text)) : undefined,
     version: (fields.get('valkey_version') ?? fields.get('redis_version'))?.slice(0, MOST_NAME_CHARS),
     server: serverOf(fields)?.slice(0, MOST_NAME_CHARS),
     replicationOffset: offsetOf(fields),

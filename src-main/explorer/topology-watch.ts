@@ -23,6 +23,8 @@ import { WatchConnections } from './watch-connections.ts'
 export interface TopologyWatchOptions {
   readonly seed: NodeAddress
   readonly credentials?: Credentials | undefined
+  /** For sentinels, if they have another login than the servers. */
+  readonly sentinelCredentials?: Credentials | undefined
   readonly tls?: TlsSettings | boolean | undefined
   /** Tried after `seed`, in order, if that does not answer. */
   readonly moreSeeds?: readonly NodeAddress[] | undefined
@@ -48,6 +50,7 @@ const VIEWS_PER_ROUND = 32
 const EVENTS_WITHIN_MS = 50
 /** How long a round waits for slow nodes. Their answers go into the next topology. */
 const PROBES_TAKE_MS = 700
+const LOGIN_REASONS: ReadonlySet<ConnectFailure['reason']> = new Set(['wrong-password', 'no-auth', 'no-permission'])
 
 /**
  * Keeps the topology of a cluster up to date, starting from any one node. If the node it asks goes down, asks the others it knows.
@@ -60,6 +63,8 @@ export class TopologyWatch {
   private readonly path: NetworkPath
   private readonly letters = new ShardLetters()
   private readonly connections: WatchConnections
+  /** The same as `connections`, unless sentinels have a login of their own. */
+  private readonly sentinelConnections: WatchConnections
   private readonly probes = new Map<string, NodeProbe>()
   private readonly probing = new Set<string>()
   private readonly nodeViews = new NodeViews()
@@ -83,8 +88,10 @@ export class TopologyWatch {
     this.options = options
     this.path = options.path ?? new NetworkPath({ seeds: [options.seed, ...(options.moreSeeds ?? [])], tls: options.tls })
     this.endpoints = new EndpointWatch(this.path)
-    this.connections = new WatchConnections({ path: this.path, credentials: options.credentials, timeoutMs: options.timeoutMs ?? 2000 })
-    this.deployment = new Deployment({ connections: this.connections, onSentinelEvent: (note) => this.events.add(note) })
+    const connectionsAs = (credentials: Credentials | undefined): WatchConnections => new WatchConnections({ path: this.path, credentials, timeoutMs: options.timeoutMs ?? 2000 })
+    this.connections = connectionsAs(options.credentials)
+    this.sentinelConnections = options.sentinelCredentials === undefined ? this.connections : connectionsAs(options.sentinelCredentials)
+    this.deployment = new Deployment({ connections: this.connections, sentinelConnections: this.sentinelConnections, onSentinelEvent: (note) => this.events.add(note) })
   }
 
   /** Reads the first topology and starts watching. @throws ConnectFailure when no seed can be used */
@@ -154,12 +161,13 @@ export class TopologyWatch {
     this.events.drop()
     this.deployment.close()
     this.connections.close()
+    this.sentinelConnections.close()
   }
 
   /** The nodes that answer at the seeds. Skips seeds that do not answer. */
   async whereabouts(): Promise<Whereabouts[]> {
     const { seed, moreSeeds = [] } = this.options
-    const found = await Promise.allSettled([seed, ...moreSeeds].map((address) => this.whoIsAt(address)))
+    const found = await Promise.allSettled((this.picture?.kind === 'sentinel' ? [] : [seed, ...moreSeeds]).map((address) => this.whoIsAt(address)))
     return found.flatMap((answer) => (answer.status === 'fulfilled' && answer.value !== undefined ? [answer.value] : []))
   }
 
@@ -227,7 +235,7 @@ export class TopologyWatch {
   private async readView(): Promise<View> {
     let lone: View | AnsweredVisit | undefined
     const found = await firstToAnswer(this.candidates(), async (address) => {
-      const view = await this.readViewOf(address)
+      const view = await this.readViewOfAny(address)
       if (!this.hasLeft(view)) return view
       lone = view
       throw new ConnectFailure('refused', address, 'it has left the cluster')
@@ -237,6 +245,7 @@ export class TopologyWatch {
     })
     const view = 'report' in found ? await this.deployment.view(found) : found
     if (view.kind !== 'cluster' && this.running) this.deployment.listen(view.viewOf)
+    this.noteIdentity(view)
     this.viewedFrom = view.viewOf
     return view
   }
@@ -258,9 +267,24 @@ export class TopologyWatch {
     return [...new Map(all.map((address) => [formatAddress(address), address])).values()]
   }
 
+  /** Only a login tells whether a seed is a sentinel, so both are tried until that is known. */
+  private async readViewOfAny(address: NodeAddress): Promise<View | AnsweredVisit> {
+    if (this.sentinelConnections === this.connections || this.lookup(address) !== undefined) return this.readViewOf(address, this.connections)
+    try {
+      const found = await this.readViewOf(address, this.sentinelConnections)
+      if ('report' in found && found.report.isSentinel) return found
+    } catch (error) {
+      if (!(error instanceof ConnectFailure) || !LOGIN_REASONS.has(error.reason) || this.picture?.kind === 'sentinel') throw error
+      const found = await this.readViewOf(address, this.connections).catch((second: unknown) => Promise.reject(this.options.credentials === undefined ? error : second))
+      if ('report' in found && found.report.isSentinel) throw error
+      return found
+    }
+    return this.readViewOf(address, this.connections)
+  }
+
   /** @returns what a node of a cluster sees, or what another server says of itself, from which the deployment is found */
-  private async readViewOf(address: NodeAddress): Promise<View | AnsweredVisit> {
-    const connection = await this.connections.to(address)
+  private async readViewOf(address: NodeAddress, connections: WatchConnections): Promise<View | AnsweredVisit> {
+    const connection = await connections.to(address)
     const [nodes, info] = await Promise.all([connection.ask('CLUSTER', 'NODES'), connection.ask('CLUSTER', 'INFO')])
     if (nodes.ok) {
       const lines = await this.endpoints.apply(parseClusterNodes(nodes.text), connection)
@@ -272,9 +296,14 @@ export class TopologyWatch {
   }
 
   private clusterView(address: NodeAddress, lines: ClusterNodeLine[], clusterInfo: ReadonlyMap<string, string>): View {
+    const view = { kind: 'cluster', viewOf: address, lines: withHost(lines, address), clusterInfo } as const
+    this.noteIdentity(view)
+    return view
+  }
+
+  private noteIdentity({ viewOf, lines }: View): void {
     const myself = lines.find(({ flags }) => flags.has('myself'))
-    if (myself !== undefined) this.identities.set(formatAddress(address), myself.nodeId)
-    return { kind: 'cluster', viewOf: address, lines: withHost(lines, address), clusterInfo }
+    if (myself !== undefined) this.identities.set(formatAddress(viewOf), myself.nodeId)
   }
 
   private async probeAll(view: View): Promise<void> {

@@ -8,6 +8,9 @@ export function profileOf(draft: ConnectionDraft): ConnectionProfile {
     name: filled(name),
     seeds: [{ host, port }, ...moreSeeds],
     username: filled(username),
+    db: draft.db || undefined,
+    sentinelGroup: filled(draft.sentinelGroup),
+    sentinelUsername: filled(draft.sentinelUsername),
     environment, color, readOnly, trustsAnnounced, natMap,
     tls: tls && { caFile: filled(tls.caFile), certFile: filled(tls.certFile), keyFile: filled(tls.keyFile), servername: filled(tls.servername), skipVerify: tls.skipVerify },
     tunnel: tunnel && { host: tunnel.host, port: tunnel.port, username: tunnel.username, keyFile: filled(tunnel.keyFile), useAgent: tunnel.useAgent, hostKey: tunnel.hostKey },
@@ -15,9 +18,10 @@ export function profileOf(draft: ConnectionDraft): ConnectionProfile {
 }
 
 /** The secrets of a draft. Those that are left out are taken from `kept`. */
-export function secretsOf({ password, tls, tunnel }: ConnectionDraft, kept: ConnectionSecrets): ConnectionSecrets {
+export function secretsOf({ password, sentinelPassword, tls, tunnel }: ConnectionDraft, kept: ConnectionSecrets): ConnectionSecrets {
   return {
     password: filled(password) ?? kept.password,
+    sentinelPassword: filled(sentinelPassword) ?? kept.sentinelPassword,
     tlsPassphrase: filled(tls?.passphrase) ?? kept.tlsPassphrase,
     sshPassword: filled(tunnel?.password) ?? kept.sshPassword,
     sshPassphrase: filled(tunnel?.passphrase) ?? kept.sshPassphrase,

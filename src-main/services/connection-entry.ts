@@ -2,19 +2,23 @@ import { randomUUID } from 'node:crypto'
 import { Refusal } from '../contract/errors.ts'
 import type { ConnectionInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
+import { formatAddress, sameAddress } from '../explorer/address.ts'
 import { ClusterClient } from '../explorer/cluster-client.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
-import { credentialsOf, pathOfProfile } from '../explorer/connect/profile-path.ts'
+import { credentialsOf, pathOfProfile, sentinelCredentialsOf } from '../explorer/connect/profile-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from '../explorer/connect/profile.ts'
 import type { Credentials } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { OutdatedClient } from '../explorer/outdated-client.ts'
 import { Reach } from '../explorer/reach/reach.ts'
+import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
+import type { Topology } from '../explorer/topology.ts'
 import { TopologyWatch } from '../explorer/topology-watch.ts'
 import { TraceLog } from '../explorer/trace-log.ts'
 import type { TribAccess } from '../trib/api.ts'
+import { checkGroup, checkKeyspace } from './keyspace-check.ts'
 import { feedTraces } from './trace-feed.ts'
 
 /** The lab has no use for blocking commands, and one that hangs would hold up all later ones. */
@@ -36,17 +40,22 @@ export class ConnectionEntry {
   readonly traceLog = new TraceLog()
   readonly watch: TopologyWatch
   readonly credentials: Credentials | undefined
+  readonly #sentinelCredentials: Credentials | undefined
   readonly #path: NetworkPath
   readonly #request: ConnectionRequest
   readonly #onStatus: () => void
   readonly #endFeed: () => void
   readonly #closeListeners = new Set<() => void | Promise<void>>()
   #profile: ConnectionProfile
-  #reach: Reach | undefined
+  readonly #reach: Reach
+  /** The picture's kind doesn't tell this while no sentinel answers. */
+  #isToSentinel = false
+  /** Once set it stays, whatever groups the sentinels get or lose. */
+  #group: string | undefined
   #status: ConnectionInfo['status'] = 'connecting'
   #statusSinceMs = Date.now()
   #reason: string | undefined
-  /** Kind and address, as the pages know them. */
+  /** Kind, address and group, as the pages know them. */
   #told = ''
 
   /** @throws ConnectFailure if a certificate or key file cannot be read */
@@ -58,19 +67,24 @@ export class ConnectionEntry {
     this.#onStatus = onStatus
     this.#path = pathOfProfile(profile, secrets)
     this.credentials = credentialsOf(profile, secrets)
+    this.#sentinelCredentials = sentinelCredentialsOf(profile, secrets)
+    this.#group = profile.sentinelGroup
     this.watch = new TopologyWatch({
       seed: profile.seeds[0]!,
       moreSeeds: profile.seeds.slice(1),
       path: this.#path,
       credentials: this.credentials,
+      sentinelCredentials: this.#sentinelCredentials,
       allowStandalone: true,
       onChange: (topology) => {
+        this.#noteGroups(topology)
         this.#setStatus('open')
         this.#noteKind(topology.kind)
         emit('topology.changed', { connectionId, topology })
       },
       onFailure: (failure) => (failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.message)),
     })
+    this.#reach = new Reach({ seed: profile.seeds[0]!, moreSeeds: profile.seeds.slice(1), path: this.#path, credentials: this.credentials, watch: this.watch })
     this.#endFeed = feedTraces(this.traceLog, (batch) => emit('trace.batch', { connectionId, ...batch }))
   }
 
@@ -83,6 +97,8 @@ export class ConnectionEntry {
       host,
       port,
       username,
+      db: this.#keyspace.db,
+      sentinel: this.#isToSentinel ? { group: this.#group, username: this.#profile.sentinelUsername, hasPassword: Boolean(this.#sentinelCredentials?.password) } : undefined,
       kind: this.watch.topology?.kind ?? 'cluster',
       status: this.#status,
       statusSinceMs: this.#statusSinceMs,
@@ -109,15 +125,38 @@ export class ConnectionEntry {
     return { seed: this.#home, credentials: this.credentials, path: this.#path }
   }
 
-  /** The way to its nodes for keys and figures. @throws Refusal before the first picture */
+  /** The way to its nodes for figures, which need no Sentinel group. @throws Refusal before the first picture */
   get reach(): Reach {
     if (this.watch.topology === undefined) throw new Refusal('REFUSED', 'the first picture is still being taken')
-    return (this.#reach ??= new Reach({ seed: this.#home, path: this.#path, credentials: this.credentials, watch: this.watch }))
+    return this.#reach.in(this.#keyspace)
   }
 
-  /** Reads the topology for the first time. Rejects with a ConnectFailure that says why that failed. */
+  /** The way to the keys of one database and group; by default the connection's own. @throws Refusal if the group is missing or unknown */
+  reachOf(asked: Keyspace = this.#keyspace): Reach {
+    const { reach } = this
+    const keyspace = { ...asked, group: asked.group ?? this.#group }
+    checkGroup(keyspace.group, this.#isToSentinel ? this.#groupNames : undefined, formatAddress(this.#address))
+    return reach.in(keyspace)
+  }
+
+  get #keyspace(): Keyspace {
+    return { db: this.#profile.db ?? 0, group: this.#group }
+  }
+
+  get #groupNames(): string[] {
+    return this.watch.topology?.sentinelGroups?.map(({ name }) => name) ?? []
+  }
+
+  /** Whether a terminal on this address talks to a sentinel, which has its own login and no databases. */
+  isSentinelAt(address: NodeAddress): boolean {
+    const named = this.watch.topology?.sentinelGroups?.flatMap(({ sentinels }) => sentinels) ?? []
+    return [...named, ...(this.#isToSentinel ? this.#profile.seeds : [])].some((each) => sameAddress(each, address)) && this.watch.lookup(address) === undefined
+  }
+
+  /** Reads the topology for the first time. @throws ConnectFailure, or a Refusal of the group or the database */
   async open(): Promise<void> {
     await this.watch.start()
+    if (this.#group !== undefined || !this.#isToSentinel) await checkKeyspace(this.reachOf())
     this.#setStatus('open')
   }
 
@@ -139,12 +178,13 @@ export class ConnectionEntry {
    * A separate client for one terminal. Its commands appear in this connection's traces.
    * @throws ConnectFailure for a machine that the cluster names but the user has not trusted
    */
-  newClient(node: NodeAddress | undefined): ClusterClient {
+  newClient(node: NodeAddress | undefined, followsPrimary = false): ClusterClient {
     if (node !== undefined && this.#path.isForeign(node)) throw new ConnectFailure('foreign', node, '')
+    const seed = node ?? this.#home
     return new ClusterClient({
-      seed: node ?? this.#home,
+      seed,
       mode: 'follow',
-      credentials: this.credentials,
+      credentials: !followsPrimary && this.isSentinelAt(seed) ? (this.#sentinelCredentials ?? this.credentials) : this.credentials,
       path: this.#path,
       traceLog: this.traceLog,
       directory: this.watch,
@@ -152,13 +192,15 @@ export class ConnectionEntry {
   }
 
   /**
-   * Finds the primary that sentinels watch under a name. Without a name: the one that a sentinel's connection shows first.
-   * @returns undefined if there is no such name
+   * Finds the primary that sentinels watch under a name. Without a name: that of the connection's group.
+   * @returns undefined if it has none
+   * @throws Refusal if no sentinel knows the name
    */
-  newPrimaryFinder(name: string | undefined): PrimaryFinder | undefined {
-    const { kind, sentinelGroups = [] } = this.watch.topology ?? {}
-    const group = name === undefined && kind === 'sentinel' ? sentinelGroups[0] : sentinelGroups.find((each) => each.name === name)
-    return group && new PrimaryFinder({ name: group.name, sentinels: group.sentinels.map(({ host, port }) => ({ host, port })), path: this.#path, credentials: this.credentials })
+  newPrimaryFinder(name = this.#group): PrimaryFinder | undefined {
+    if (name === undefined) return undefined
+    checkGroup(name, this.#groupNames, formatAddress(this.#address))
+    const sentinels = this.watch.topology!.sentinelGroups!.find((each) => each.name === name)!.sentinels.map(({ host, port }) => ({ host, port }))
+    return new PrimaryFinder({ name, sentinels, path: this.#path, credentials: this.#sentinelCredentials ?? this.credentials })
   }
 
   /** A client whose slot table can be made wrong on purpose. Its commands appear in this connection's traces. */
@@ -182,24 +224,29 @@ export class ConnectionEntry {
     const ends = [...this.#closeListeners].map((listener) => listener())
     this.#closeListeners.clear()
     await Promise.allSettled(ends)
-    this.#reach?.close()
+    this.#reach.close()
     this.#path.close()
   }
 
   /**
    * The node to start from, with the address that the cluster announces for it. This is the first seed, or another node if that one
-   * does not answer. Behind a Sentinel it is a primary, if possible a healthy one.
+   * does not answer. Behind a sentinel it is the primary of the connection's group, and without a group the sentinel itself.
    */
   get #home(): NodeAddress {
     const { topology, viewedNode } = this.watch
-    if (topology?.kind !== 'sentinel') return this.#path.natMap.announcedOf(viewedNode)
-    return topology.nodes.find(({ role, health }) => role === 'primary' && health === 'ok') ?? topology.nodes.find(({ role }) => role === 'primary') ?? viewedNode
+    if (!this.#isToSentinel) return this.#path.natMap.announcedOf(viewedNode)
+    return (this.#group === undefined ? undefined : this.reach.primaries[0]) ?? (topology?.kind === 'sentinel' ? viewedNode : this.#address)
+  }
+
+  #noteGroups({ kind, sentinelGroups = [] }: Topology): void {
+    this.#isToSentinel ||= kind === 'sentinel'
+    if (kind === 'sentinel' && sentinelGroups.length === 1) this.#group ??= sentinelGroups[0]!.name
   }
 
   /** A server without replicas gets its first one, for example, or the node by which it was connected leaves the cluster. */
   #noteKind(kind: ConnectionInfo['kind']): void {
     const { host, port } = this.#address
-    const told = `${kind} ${host}:${port}`
+    const told = `${kind} ${host}:${port} ${this.#group}`
     if (this.#told === told) return
     this.#told = told
     this.#onStatus()

@@ -1,10 +1,12 @@
 import type { ConnectionDraft } from '../contract/connections.ts'
-import { testConnection } from '../explorer/connect/connection-test.ts'
+import { Refusal } from '../contract/errors.ts'
+import { formatAddress } from '../explorer/address.ts'
+import { ConnectFailure } from '../explorer/connect-failure.ts'
+import type { NatProposal } from '../explorer/connect/connection-data.ts'
+import { type ConnectionTest, testConnection } from '../explorer/connect/connection-test.ts'
 import { proposeNatMap } from '../explorer/connect/nat-probe.ts'
-import type { NetworkPath } from '../explorer/connect/network-path.ts'
-import { credentialsOf, pathOfProfile } from '../explorer/connect/profile-path.ts'
+import { credentialsOf, pathOfProfile, sentinelCredentialsOf } from '../explorer/connect/profile-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from '../explorer/connect/profile.ts'
-import type { Credentials } from '../explorer/credentials.ts'
 import type { CallTable } from './call-table.ts'
 import { profileOf, secretsOf } from './connection-draft.ts'
 import type { Connections } from './connections.ts'
@@ -25,13 +27,13 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
     'connection.open': async (draft) => connections.open(await requestOf(draft)),
     'connection.test': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
-      return refusing(withPath(profile, secrets, (path, credentials) => testConnection({ seeds: profile.seeds, credentials, path })))
+      return refusing(withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })))
     },
     'connection.probe': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
       // Leaves out the node ids, because the probe is meant to find out which node answers where.
       const natMap = profile.natMap.map(({ announced, actual }) => ({ announced, actual }))
-      return refusing(withPath({ ...profile, natMap }, secrets, (path, credentials) => proposeNatMap({ seeds: profile.seeds, credentials, path })))
+      return refusing(withPath({ ...profile, natMap }, secrets, (access) => searchNodes({ seeds: profile.seeds, ...access })))
     },
     'connection.update': ({ connectionId, ...marks }) => {
       const entry = connections.get(connectionId)
@@ -47,11 +49,24 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
   }
 }
 
+/** Servers without cluster mode have no id by which a search could tell them from others, so the user is told which rows to type. */
+async function searchNodes(test: ConnectionTest): Promise<readonly NatProposal[]> {
+  try {
+    return await proposeNatMap(test)
+  } catch (error) {
+    if (!(error instanceof ConnectFailure) || !['not-a-cluster', 'no-auth', 'wrong-password'].includes(error.reason)) throw error
+    const { kind, nodes } = await testConnection(test)
+    if (kind === undefined || kind === 'cluster') throw error
+    const silent = nodes.filter(({ answers }) => !answers).map(({ address }) => formatAddress(address))
+    throw new Refusal('REFUSED', `Only the nodes of a cluster can be searched for. ${silent.length === 0 ? 'All these servers answer, so they need no more rows.' : `Type a row for each server that does not answer: ${silent.join(', ')}.`}`)
+  }
+}
+
 /** Opens a network path, runs `work` with it, and closes it. */
-async function withPath<T>(profile: ConnectionProfile, secrets: ConnectionSecrets, work: (path: NetworkPath, credentials: Credentials | undefined) => Promise<T>): Promise<T> {
+async function withPath<T>(profile: ConnectionProfile, secrets: ConnectionSecrets, work: (access: Omit<ConnectionTest, 'seeds'>) => Promise<T>): Promise<T> {
   const path = pathOfProfile(profile, secrets)
   try {
-    return await work(path, credentialsOf(profile, secrets))
+    return await work({ path, credentials: credentialsOf(profile, secrets), sentinelCredentials: sentinelCredentialsOf(profile, secrets) })
   } finally {
     path.close()
   }

@@ -2,6 +2,8 @@ import { Refusal } from '../contract/errors.ts'
 import type { ConnectionInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
 import type { Whereabouts } from '../explorer/moved-nodes.ts'
+import type { Reach } from '../explorer/reach/reach.ts'
+import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { ConnectionEntry, type ConnectionRequest } from './connection-entry.ts'
 import { refusing } from './refusals.ts'
 
@@ -52,6 +54,13 @@ export class Connections {
     const entry = this.get(connectionId)
     if (entry.info.readOnly) throw new Refusal('READ_ONLY', `${entry.info.name} is connected read-only`)
     return entry
+  }
+
+  /** The way to keys that are to be changed. @throws Refusal, READ_ONLY also while a replica is read */
+  reachForChange(connectionId: string, keyspace: Keyspace | undefined): Reach {
+    const reach = this.getForChange(connectionId).reachOf(keyspace)
+    if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a replica is being read, so nothing can be changed')
+    return reach
   }
 
   /** Refreshes the topology more often for a while, because the cluster is about to change. */

@@ -3,6 +3,8 @@ import { Refusal } from '../contract/errors.ts'
 import type { KeyAnswers } from '../contract/keys.ts'
 import { bytesFromText } from '../engine/text.ts'
 import { bytesFromExact } from '../explorer/exact-text.ts'
+import { readDatabases } from '../explorer/reach/databases.ts'
+import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { factsOfKeys } from '../keys/browse/key-facts.ts'
 import { KeySearch, type KeySearchOptions } from '../keys/browse/key-search.ts'
 import type { CallTable } from './call-table.ts'
@@ -18,9 +20,9 @@ class Searches {
     grounds.onPageClosed((sessionId) => this.#end(sessionId))
   }
 
-  begin(sessionId: string, connectionId: string, options: KeySearchOptions): string {
+  begin(sessionId: string, connectionId: string, keyspace: Keyspace | undefined, options: KeySearchOptions): string {
     const connection = this.#grounds.connections.get(connectionId)
-    const search = new KeySearch(connection.reach, options)
+    const search = new KeySearch(connection.reachOf(keyspace), options)
     const searchId = randomUUID()
     this.#end(sessionId)
     this.#ofPage.set(sessionId, { searchId, search, unlisten: connection.onClosed(() => this.#end(sessionId)) })
@@ -46,7 +48,7 @@ class Searches {
 export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
   const searches = new Searches(grounds)
   return {
-    'keys.search': ({ connectionId, filter, separator, speed }, { sessionId }) => ({ searchId: searches.begin(sessionId, connectionId, { filter, speed, separator: separator && bytesFromText(separator) }) }),
+    'keys.search': ({ connectionId, keyspace, filter, separator, speed }, { sessionId }) => ({ searchId: searches.begin(sessionId, connectionId, keyspace, { filter, speed, separator: separator && bytesFromText(separator) }) }),
     'keys.rows': ({ searchId, first, count, speed }, { sessionId }) => {
       const search = searches.get(sessionId, searchId)
       search.setSpeed(speed)
@@ -72,6 +74,8 @@ export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
       await tree.reveal(bytesFromExact(added))
       return null
     },
-    'keys.facts': ({ connectionId, names }) => factsOfKeys(grounds.connections.get(connectionId).reach, names),
+    'keys.facts': ({ connectionId, keyspace, names }) => factsOfKeys(grounds.connections.get(connectionId).reachOf(keyspace), names),
+    'keys.databases': ({ connectionId, keyspace }) => readDatabases(grounds.connections.get(connectionId).reachOf(keyspace)),
+    'keys.destination': ({ connectionId, keyspace, key }) => grounds.connections.get(connectionId).reachOf(keyspace).destinationOf(key === undefined ? undefined : bytesFromExact(key)),
   }
 }

@@ -1,38 +1,49 @@
 import { Refusal } from '../contract/errors.ts'
 import type { SizeAnswers } from '../contract/sizes.ts'
+import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { sizeCsv } from '../keys/sizes/size-csv.ts'
 import { SizeSurvey } from '../keys/sizes/size-survey.ts'
 import type { CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
-/** Calls about the sizes of keys. A connection keeps its last survey. */
+interface Asked {
+  readonly connectionId: string
+  readonly keyspace?: Keyspace | undefined
+}
+
+/** Calls about the sizes of keys. Each keyspace of a connection keeps its last survey. */
 export function sizeCalls({ connections, log, onPageClosed }: Grounds): CallTable<keyof SizeAnswers> {
   const surveys = new Map<string, { readonly survey: SizeSurvey; readonly sessionId: string }>()
-  const surveyOf = (connectionId: string): SizeSurvey | undefined => surveys.get(connections.get(connectionId).connectionId)?.survey
+  const nameOf = ({ connectionId, keyspace }: Asked): string => {
+    const { db, group, fromReplica = false } = connections.get(connectionId).reachOf(keyspace).keyspace
+    return JSON.stringify([connectionId, db, group, fromReplica])
+  }
+  const surveyOf = (asked: Asked): SizeSurvey | undefined => surveys.get(nameOf(asked))?.survey
   onPageClosed((closedId) => surveys.forEach(({ survey, sessionId }) => sessionId === closedId && survey.stop()))
 
   return {
-    'sizes.start': ({ connectionId, ...choices }, { sessionId }) => {
+    'sizes.start': ({ connectionId, keyspace, ...choices }, { sessionId }) => {
       const connection = connections.get(connectionId)
-      const survey = new SizeSurvey(connection.reach, choices)
-      surveyOf(connectionId)?.stop()
-      if (!surveys.has(connectionId)) {
+      const survey = new SizeSurvey(connection.reachOf(keyspace), choices)
+      const name = nameOf({ connectionId, keyspace })
+      surveys.get(name)?.survey.stop()
+      if (!surveys.has(name)) {
         connection.onClosed(() => {
-          surveys.get(connectionId)?.survey.stop()
-          surveys.delete(connectionId)
+          surveys.get(name)?.survey.stop()
+          surveys.delete(name)
         })
       }
-      surveys.set(connectionId, { survey, sessionId })
+      surveys.set(name, { survey, sessionId })
       survey.run().catch((failure: unknown) => log(`the survey of sizes failed: ${String(failure)}`))
       return survey.report
     },
-    'sizes.stop': ({ connectionId }) => {
-      surveyOf(connectionId)?.stop()
+    'sizes.stop': (asked) => {
+      surveyOf(asked)?.stop()
       return null
     },
-    'sizes.report': ({ connectionId }) => surveyOf(connectionId)?.report ?? null,
-    'sizes.export': ({ connectionId, table }) => {
-      const survey = surveyOf(connectionId)
+    'sizes.report': (asked) => surveyOf(asked)?.report ?? null,
+    'sizes.export': ({ table, ...asked }) => {
+      const survey = surveyOf(asked)
       if (survey === undefined) throw new Refusal('NOT_FOUND', 'no keys have been measured yet')
       return { text: sizeCsv(survey.report, table) }
     },

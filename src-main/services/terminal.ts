@@ -60,7 +60,7 @@ export class Terminals {
   }
 
   /** @returns the new terminal's id */
-  async open({ connectionId, node, follows, columns = DEFAULT_COLUMNS, language }: ValidArgument<'terminal.open'>, { sessionId, emit }: CallerScope): Promise<string> {
+  async open({ connectionId, node, db, follows, columns = DEFAULT_COLUMNS, language }: ValidArgument<'terminal.open'>, { sessionId, emit }: CallerScope): Promise<string> {
     if (this.#entries.size >= MAX_TERMINALS) throw new Refusal('REFUSED', `${MAX_TERMINALS} terminals are open already; close one first`)
     const connection = this.#connections.get(connectionId)
     const link = await refusing(Promise.resolve().then(() => linkOf(connection, node, follows, language)))
@@ -74,6 +74,7 @@ export class Terminals {
     const forget = connection.onClosed(() => end('the connection was closed'))
     const session = new TerminalSession({
       link,
+      db: link instanceof ClusterLink && connection.isSentinelAt(link.address) ? 0 : (db ?? connection.info.db),
       cluster: true,
       columns,
       history: this.#history,
@@ -162,10 +163,10 @@ export function terminalCalls(terminals: Terminals): CallTable<TerminalCall> {
   }
 }
 
-/** A link to one node, or to the primary that sentinels name. A terminal on a sentinel's connection follows the primary by itself. */
+/** A link to one node, or to the primary that sentinels name. A terminal on a sentinel's connection follows the primary of its group; without a group it talks to the sentinel. */
 function linkOf(connection: ConnectionEntry, node: NodeAddress | undefined, follows: string | undefined, language: Language): TerminalLink {
-  const link = new ClusterLink({ client: connection.newClient(node), words: wordsOf(language) })
   const finder = node === undefined ? connection.newPrimaryFinder(follows) : undefined
+  const link = new ClusterLink({ client: connection.newClient(node, finder !== undefined), words: wordsOf(language) })
   return finder === undefined ? link : new SentinelLink(link, finder)
 }
 

@@ -2,6 +2,7 @@ import { Refusal } from '../contract/errors.ts'
 import type { ValueAnswers } from '../contract/values.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import { bytesFromExact } from '../explorer/exact-text.ts'
+import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { Formatter } from '../keys/formats/formatter.ts'
 import { applyEdit } from '../keys/values/edits.ts'
 import { readHead } from '../keys/values/key-head.ts'
@@ -12,12 +13,18 @@ import { readGroup, readGroups } from '../keys/values/stream-groups.ts'
 import type { CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
 
+interface KeyAddress {
+  readonly connectionId: string
+  readonly keyspace?: Keyspace | undefined
+  readonly key: string
+}
+
 export function valueCalls({ connections }: Grounds): CallTable<keyof ValueAnswers> {
   const formatter = new Formatter()
 
-  async function withKey<T>({ connectionId, key }: { readonly connectionId: string; readonly key: string }, work: (line: KeyLine) => Promise<T>): Promise<T> {
+  async function withKey<T>({ connectionId, keyspace, key }: KeyAddress, work: (line: KeyLine) => Promise<T>): Promise<T> {
     try {
-      return await work(new KeyLine(connections.get(connectionId).reach, bytesFromExact(key)))
+      return await work(new KeyLine(connections.get(connectionId).reachOf(keyspace), bytesFromExact(key)))
     } catch (failure) {
       // The page takes UNREACHABLE and TIMEOUT to mean that its own call was lost, so that an edit may have run.
       throw failure instanceof ValueRefusal || failure instanceof ConnectFailure ? new Refusal('REFUSED', failure.message) : failure
@@ -32,7 +39,8 @@ export function valueCalls({ connections }: Grounds): CallTable<keyof ValueAnswe
     'values.groups': (arg) => withKey(arg, readGroups),
     'values.group': (arg) => withKey(arg, (line) => readGroup(line, arg.group, arg.cursor)),
     'values.edit': (arg) => {
-      connections.getForChange(arg.connectionId)
+      const { connectionId, keyspace }: KeyAddress = arg
+      connections.reachForChange(connectionId, keyspace)
       return withKey(arg, (line) => applyEdit(line, arg.edit))
     },
   }

@@ -1,10 +1,22 @@
+import { SvelteMap } from 'svelte/reactivity'
 import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { SavedConnection } from '../../src-main/contract/connections.ts'
-import type { ConnectionInfo, Environment } from '../../src-main/contract/model.ts'
+import type { ConnectionInfo, Environment, Keyspace } from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
 
 export const ENVIRONMENTS = ['none', 'development', 'staging', 'production'] as const satisfies readonly Environment[]
+
+/** The keys of one database on one connection. */
+export interface KeyspaceAddress {
+  readonly connectionId: string
+  readonly keyspace: Keyspace
+}
+
+/** The same text for the same keys. */
+export function keyspaceId({ connectionId, keyspace: { db, group, fromReplica = false } }: KeyspaceAddress): string {
+  return JSON.stringify([connectionId, db, group, fromReplica])
+}
 
 /** The open and saved connections, and which one is selected. */
 export class Connections {
@@ -12,6 +24,10 @@ export class Connections {
   saved = $state.raw<readonly SavedConnection[]>([])
   selectedId = $state<string | undefined>(undefined)
   readonly selected = $derived(this.list.find((connection) => connection.connectionId === this.selectedId))
+  /** The keyspace that this window shows. */
+  readonly shownId = $derived(this.selectedId === undefined ? undefined : keyspaceId(this.addressOf(this.selectedId)))
+  /** What was chosen in this window. The services and other windows know nothing of it. */
+  readonly #chosen = new SvelteMap<string, Keyspace>()
   readonly #bridge: Bridge
 
   constructor(bridge: Bridge) {
@@ -36,6 +52,17 @@ export class Connections {
 
   select(connectionId: string | undefined): void {
     this.selectedId = connectionId
+  }
+
+  /** The database and group that are chosen now. Whoever writes later keeps this, and does not ask again. */
+  addressOf(connectionId: string): KeyspaceAddress {
+    const connection = this.list.find((each) => each.connectionId === connectionId)
+    const chosen = this.#chosen.get(connectionId)
+    return { connectionId, keyspace: { db: connection?.db ?? 0, ...chosen, group: chosen?.group ?? connection?.sentinel?.group } }
+  }
+
+  choose({ connectionId, keyspace }: KeyspaceAddress): void {
+    this.#chosen.set(connectionId, keyspace)
   }
 
   /** Saved connections that are not open. Those that are open are in `list`. */

@@ -42,6 +42,8 @@ export interface ConnectionReport {
   readonly state: Topology['state']
   readonly seeds: readonly SeedReport[]
   readonly nodes: readonly NodeReport[]
+  /** The names of the primaries that the seed watches, if it is a sentinel. */
+  readonly groups?: readonly string[] | undefined
   /** Seeds that belong to another cluster than the first one. Two clusters must not be mixed. */
   readonly strangers: readonly NodeAddress[]
   /** The fingerprint of the SSH server's key, if it is not accepted yet. */

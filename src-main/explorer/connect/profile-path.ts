@@ -22,9 +22,14 @@ export function pathOfProfile(profile: ConnectionProfile, secrets: ConnectionSec
 }
 
 /** Undefined if there is nothing to log in with. A user name alone means an ACL user with `nopass`, for whom any password will do. */
-export function credentialsOf({ username }: ConnectionProfile, { password }: ConnectionSecrets): Credentials | undefined {
+export function credentialsOf({ username }: Pick<ConnectionProfile, 'username'>, { password }: ConnectionSecrets): Credentials | undefined {
   if (password === undefined && username === undefined) return undefined
   return { username, password: password ?? '' }
+}
+
+/** Undefined if sentinels have no login of their own. */
+export function sentinelCredentialsOf({ sentinelUsername }: Pick<ConnectionProfile, 'sentinelUsername'>, { sentinelPassword }: ConnectionSecrets): Credentials | undefined {
+  return credentialsOf({ username: sentinelUsername }, { password: sentinelPassword })
 }
 
 function tlsOf({ tls, seeds }: ConnectionProfile, { tlsPassphrase }: ConnectionSecrets): TlsSettings | undefined {

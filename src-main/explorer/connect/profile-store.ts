@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { isMissingFile, readProfiles } from './profile-text.ts'
+import { isMissingFile, profilesText, readProfiles } from './profile-text.ts'
 import type { ConnectionProfile, SavedProfile } from './profile.ts'
 import { textOfFile } from '../user-text.ts'
 
@@ -59,7 +59,7 @@ export class ProfileStore {
   #write(profiles: readonly SavedProfile[]): void {
     mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 })
     const beside = `${this.#file}.new`
-    writeFileSync(beside, `${JSON.stringify({ slotscopeConnections: 1, connections: profiles }, undefined, 2)}\n`, { mode: 0o600 })
+    writeFileSync(beside, profilesText(profiles), { mode: 0o600 })
     renameSync(beside, this.#file)
     this.#profiles = profiles
   }

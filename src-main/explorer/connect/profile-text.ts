@@ -7,6 +7,7 @@ import { bareHost } from './typed-address.ts'
 /* Profiles as JSON, for the connections file and for import and export. The text may come from anywhere, so every field is checked. */
 
 export const MOST_PROFILES = 1000
+const FORMATS: readonly unknown[] = [1, 2]
 const MOST_SEEDS = 32
 const MOST_NAT_ENTRIES = 1000
 
@@ -14,8 +15,13 @@ type Fields = Readonly<Record<string, unknown>>
 
 /** Profiles as JSON to share with others: without secrets and ids. */
 export function exportText(profiles: readonly SavedProfile[]): string {
-  const connections = profiles.map(({ profileId: _, ...profile }) => profile)
-  return `${JSON.stringify({ slotscopeConnections: 1, connections }, undefined, 2)}\n`
+  return profilesText(profiles.map(({ profileId: _, ...profile }) => profile))
+}
+
+/** A reader of format 1 would overlook a database or a group and write elsewhere, so a list with one says 2, which that reader refuses. */
+export function profilesText(connections: readonly ConnectionProfile[]): string {
+  const format = connections.some(({ db = 0, sentinelGroup }) => db !== 0 || sentinelGroup !== undefined) ? 2 : 1
+  return `${JSON.stringify({ slotscopeConnections: format, connections }, undefined, 2)}\n`
 }
 
 /** Reads the output of {@link exportText}. Skips and counts entries that are no valid connection. @throws Error for any other file */
@@ -23,7 +29,7 @@ export function readProfiles(text: string): { profiles: readonly (ConnectionProf
   const { value, problem } = parsed(text)
   const file = fieldsOf(value)
   const rows = file?.['connections']
-  if (file?.['slotscopeConnections'] !== 1 || !Array.isArray(rows)) throw new Error(`This is no list of Slotscope connections.${problem}`)
+  if (!FORMATS.includes(file?.['slotscopeConnections']) || !Array.isArray(rows)) throw new Error(`This is no list of Slotscope connections.${problem}`)
   const profiles = rows.slice(0, MOST_PROFILES).map(profileOf).filter((profile) => profile !== undefined)
   return { profiles, skippedCount: rows.length - profiles.length }
 }
@@ -45,6 +51,8 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
   const fields = fieldsOf(row)
   const seeds = listOf(fields?.['seeds'], MOST_SEEDS, addressOf)
   if (fields === undefined || seeds.length === 0) return undefined
+  const keyspace = keyspaceOf(fields)
+  if (keyspace === undefined) return undefined
   const color = fields['color']
   const profileId = textOf(fields['profileId'], 64)
   return {
@@ -52,6 +60,8 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
     name: textOf(fields['name'], 60),
     seeds,
     username: textOf(fields['username'], 512),
+    ...keyspace,
+    sentinelUsername: textOf(fields['sentinelUsername'], 512),
     environment: ENVIRONMENTS.find((one) => one === asciiLower(asciiTrim(textOf(fields['environment'], 60) ?? ''))) ?? 'none',
     color: typeof color === 'number' && Number.isInteger(color) && color >= 0 && color < 14 ? color : undefined,
     readOnly: fields['readOnly'] === true,
@@ -60,6 +70,14 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
     tunnel: tunnelOf(fields['tunnel']),
     natMap: listOf(fields['natMap'], MOST_NAT_ENTRIES, natEntryOf),
   }
+}
+
+/** Undefined if one of the two is given but can't be read: such an entry must not lead to database 0, or to another group. */
+function keyspaceOf(fields: Fields): Pick<ConnectionProfile, 'db' | 'sentinelGroup'> | undefined {
+  const [db, group] = [fields['db'] ?? 0, fields['sentinelGroup'] ?? '']
+  const sentinelGroup = textOf(group, 512)
+  if ((typeof db !== 'number' && typeof db !== 'string') || !/^\d{1,9}$/.test(String(db)) || (group !== '' && sentinelGroup === undefined)) return undefined
+  return { db: Number(db) || undefined, sentinelGroup }
 }
 
 function tlsOf(value: unknown): TlsProfile | undefined {

@@ -33,6 +33,12 @@ export interface ConnectionProfile {
   /** At least one. Any that answers will do. */
   readonly seeds: readonly NodeAddress[]
   readonly username?: string | undefined
+  /** The database that keys and terminals begin with; undefined for 0. */
+  readonly db?: number | undefined
+  /** The name under which the seeds, which are sentinels then, watch the primary. */
+  readonly sentinelGroup?: string | undefined
+  /** Without this and a password for them, sentinels get the login of the servers. */
+  readonly sentinelUsername?: string | undefined
   readonly environment: Environment
   /** Index into the palette of shard colours. If undefined, the environment's colour. */
   readonly color?: number | undefined
@@ -47,6 +53,7 @@ export interface ConnectionProfile {
 /** Kept apart: a profile must never contain these. */
 export interface ConnectionSecrets {
   readonly password?: string | undefined
+  readonly sentinelPassword?: string | undefined
   readonly tlsPassphrase?: string | undefined
   readonly sshPassword?: string | undefined
   readonly sshPassphrase?: string | undefined

@@ -2,38 +2,64 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { formatAddress, sameAddress } from '../address.ts'
-import { ConnectFailure } from '../connect-failure.ts'
 import type { NetworkPath } from '../connect/network-path.ts'
 import type { Credentials } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
-import { NodeConnection } from '../node-connection.ts'
+import type { NodeConnection } from '../node-connection.ts'
 import type { Topology, TopologyNode } from '../topology.ts'
-import { Pace } from './pace.ts'
-import type { NodeLabel } from './reach-data.ts'
+import type { TopologyWatch } from '../topology-watch.ts'
+import { NodePool, type PoolTarget } from './node-pool.ts'
+import type { Pace } from './pace.ts'
+import type { Destination, Keyspace, NodeLabel } from './reach-data.ts'
 
 export interface ReachOptions {
+  /** As the user gave it. */
   readonly seed: NodeAddress
+  readonly moreSeeds?: readonly NodeAddress[] | undefined
   readonly path: NetworkPath
   readonly credentials: Credentials | undefined
   /** It must have taken its first picture. */
-  readonly watch: { readonly topology: Topology | undefined; hurry(forMs: number): void; refresh(): Promise<Topology> }
+  readonly watch: Pick<TopologyWatch, 'topology' | 'hurry' | 'refresh' | 'lookup'>
 }
 
-const REPLY_LIMIT_MS = 10_000
 const HURRY_MS = 5000
 const LOOK_LIMIT_MS = 1000
+const LABELS = new WeakMap<Topology, readonly NodeLabel[]>()
 
-/** The way to every node of one open connection, for all who read or change its keys and figures. Nothing that it sends is traced. */
+/**
+ * The way to every node of one open connection, for all who read or change its keys and figures. It leads to one keyspace for all its
+ * life, through redirects, failovers and new sockets. Nothing that it sends is traced.
+ */
 export class Reach {
+  readonly keyspace: Keyspace
   readonly #options: ReachOptions
-  readonly #shared = new Map<string, Promise<NodeConnection>>()
-  readonly #opened = new Set<NodeConnection>()
-  readonly #paces = new Map<string, Pace>()
-  #labelled: { readonly topology: Topology; readonly labels: readonly NodeLabel[] } | undefined
-  #isClosed = false
+  readonly #pool: NodePool
+  /** The replicas that are read in place of their primaries, by shard. */
+  readonly #standIns = new Map<string | undefined, NodeLabel>()
+  /** The only servers that may be the primary; undefined for any. */
+  #memberIds: ReadonlySet<string> | undefined
 
-  constructor(options: ReachOptions) {
+  constructor(options: ReachOptions, keyspace: Keyspace = { db: 0 }, pool = new NodePool(options.path, options.credentials)) {
+    this.keyspace = keyspace
     this.#options = options
+    this.#pool = pool
+    if (keyspace.fromReplica === true) this.#chooseStandIns()
+  }
+
+  /** The way to another keyspace of the same connection. It is closed together with this one. */
+  in(keyspace: Keyspace): Reach {
+    return new Reach(this.#options, keyspace, this.#pool)
+  }
+
+  /**
+   * The same way for long work. It follows a failover to a replica of today, but not a server that is told to copy a stranger.
+   * Clusters and sentinels say themselves who belongs to them.
+   */
+  pinned(): Reach {
+    const reach = this.in(this.keyspace)
+    const [primary] = this.#ownPrimaries
+    if (this.topology.kind !== 'cluster' && this.keyspace.group === undefined) reach.#memberIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
+    return reach
   }
 
   /** The latest picture. */
@@ -42,36 +68,49 @@ export class Reach {
   }
 
   get isClosed(): boolean {
-    return this.#isClosed
+    return this.#pool.isClosed
   }
 
   get isReadOnly(): boolean {
-    return this.#options.path.guard?.isOn === true
+    return this.#options.path.guard?.isOn === true || this.keyspace.fromReplica === true
   }
 
   /** All servers, also those that are down: shard by shard, each primary before its replicas. */
   get nodes(): readonly NodeLabel[] {
     const { topology } = this
-    if (this.#labelled?.topology !== topology) this.#labelled = { topology, labels: labelsOf(topology) }
-    return this.#labelled.labels
+    if (!LABELS.has(topology)) LABELS.set(topology, labelsOf(topology))
+    return LABELS.get(topology)!
   }
 
-  /** Those that hold the keys, also if they are down. Without cluster mode that is one server. */
+  /** Those that hold the keys, also if they are down, or the replicas that stand in for them. Without cluster mode that is one server. */
   get primaries(): readonly NodeLabel[] {
-    const { kind, shards, nodes } = this.topology
-    if (kind !== 'cluster') return this.#onlyPrimary()
-    const isEmpty = ({ importing, keyCount = 0, answers }: TopologyNode): boolean => importing.length === 0 && (keyCount === 0 || answers !== true)
-    const holders = new Set(shards.filter(({ primaryId, slotCount }) => slotCount > 0 || nodes.some((node) => node.nodeId === primaryId && !isEmpty(node))).map(({ primaryId }) => primaryId))
-    return this.nodes.filter(({ nodeId }) => holders.has(nodeId))
+    return this.#ownPrimaries.map((primary) => this.#standIns.get(primary.shard) ?? primary)
   }
 
   /** By the latest picture, which may be some seconds old; undefined if nobody serves the key's slot. */
   ownerOf(key: Bytes): NodeLabel | undefined {
     const { kind, shards } = this.topology
-    if (kind !== 'cluster') return this.#onlyPrimary()[0]
+    if (kind !== 'cluster') return this.primaries[0]
     const slot = keySlot(key)
     const shard = shards.find(({ slotRanges }) => slotRanges.some(([first, last]) => first <= slot && slot <= last))
-    return shard && this.nodes.find(({ nodeId }) => nodeId === shard.primaryId)
+    return shard && (this.#standIns.get(shard.letter) ?? this.nodes.find(({ nodeId }) => nodeId === shard.primaryId))
+  }
+
+  /** Where commands go now: those for one key, or for any. */
+  destinationOf(key?: Bytes): Destination {
+    const { kind, sentinelGroups = [] } = this.topology
+    const { seed, watch } = this.#options
+    const servers = key === undefined ? this.primaries : [this.ownerOf(key)].filter((owner) => owner !== undefined)
+    const primaries = this.#ownPrimaries
+    const typed = this.nodes.find(({ nodeId }) => nodeId === watch.lookup(seed)?.nodeId)
+    return {
+      db: this.keyspace.db,
+      group: this.keyspace.group ?? sentinelGroups.find(({ primaryId }) => primaryId === primaries[0]?.nodeId)?.name,
+      isCluster: kind === 'cluster',
+      servers,
+      typedReplica: typed?.role === 'replica' && !servers.some(({ nodeId }) => nodeId === typed.nodeId) ? formatAddress(seed) : undefined,
+      downPrimaries: primaries.filter((primary) => this.#isDown(primary) && this.#bestReplicaOf(primary) !== undefined),
+    }
   }
 
   /** The label of the node that a redirect names, also if the picture doesn't have it yet. */
@@ -93,49 +132,75 @@ export class Reach {
 
   /** Every scan of a node goes through this. */
   paceOf(address: NodeAddress): Pace {
-    const name = formatAddress(address)
-    if (!this.#paces.has(name)) this.#paces.set(name, new Pace())
-    return this.#paces.get(name)!
+    return this.#pool.paceOf(address)
   }
 
   /** The connection that everybody shares. It is for short commands that leave no state behind. @throws ConnectFailure */
-  async sharedTo(address: NodeAddress): Promise<NodeConnection> {
-    const name = formatAddress(address)
-    const known = this.#shared.get(name)
-    if (known !== undefined) return known
-    const opening = this.open(address)
-    const forget = (): void => void this.#shared.delete(name)
-    this.#shared.set(name, opening)
-    opening.then((connection) => connection.onClosed(forget), forget)
-    return opening
+  sharedTo(address: NodeAddress): Promise<NodeConnection> {
+    return this.#pool.sharedTo(this.#targetAt(address))
   }
 
   /** A connection of one's own, for WATCH, subscriptions and long replies. The caller closes it. @throws ConnectFailure */
-  async open({ host, port }: NodeAddress): Promise<NodeConnection> {
-    const { seed, path, credentials } = this.#options
-    const address = { host, port }
-    if (path.isForeign(address) && !sameAddress(address, seed)) throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
-    const connection = this.#isClosed ? undefined : await NodeConnection.open({ address, path, credentials, commandTimeoutMs: REPLY_LIMIT_MS })
-    if (connection === undefined || this.#isClosed) {
-      connection?.close()
-      throw new ConnectFailure('lost', address, 'Connection closed')
-    }
-    this.#opened.add(connection)
-    connection.onClosed(() => this.#opened.delete(connection))
-    return connection
+  open(address: NodeAddress): Promise<NodeConnection> {
+    return this.#pool.open(this.#targetAt(address))
   }
 
   close(): void {
-    this.#isClosed = true
-    for (const connection of [...this.#opened]) connection.close()
+    this.#pool.close()
   }
 
-  /** Sentinels may watch several primaries, whose keys have nothing to do with each other. */
-  #onlyPrimary(): NodeLabel[] {
-    const { shards } = this.topology
-    const letter = this.nodes.find((node) => sameAddress(node, this.#options.seed))?.shard
-    const shard = shards.find((each) => each.letter === letter) ?? shards[0]
-    return this.nodes.filter(({ nodeId }) => nodeId === shard?.primaryId)
+  #targetAt({ host, port }: NodeAddress): PoolTarget {
+    const address = { host, port }
+    return { address, db: this.keyspace.db, isClusterReplica: this.topology.kind === 'cluster' && [...this.#standIns.values()].some((node) => sameAddress(node, address)) }
+  }
+
+  get #ownPrimaries(): readonly NodeLabel[] {
+    const { kind, shards, nodes } = this.topology
+    if (kind !== 'cluster') {
+      const primaryId = this.#onlyPrimaryId()
+      return this.nodes.filter(({ nodeId }) => nodeId === primaryId && this.#memberIds?.has(nodeId) !== false)
+    }
+    if (this.keyspace.group !== undefined || this.#memberIds !== undefined) return []
+    const isEmpty = ({ importing, keyCount = 0, answers }: TopologyNode): boolean => importing.length === 0 && (keyCount === 0 || answers !== true)
+    const holders = new Set(shards.filter(({ primaryId, slotCount }) => slotCount > 0 || nodes.some((node) => node.nodeId === primaryId && !isEmpty(node))).map(({ primaryId }) => primaryId))
+    return this.nodes.filter(({ nodeId }) => holders.has(nodeId))
+  }
+
+  /** Sentinels may watch several primaries, whose keys have nothing to do with each other, so none is ever guessed. */
+  #onlyPrimaryId(): string | undefined {
+    const { shards, sentinelGroups = [] } = this.topology
+    const { group } = this.keyspace
+    if (group !== undefined) return sentinelGroups.find(({ name }) => name === group)?.primaryId
+    if (shards.length === 1) return shards[0]!.primaryId
+    const seedId = this.#seedId
+    return shards.find(({ primaryId, replicaIds }) => seedId !== undefined && (primaryId === seedId || replicaIds.includes(seedId)))?.primaryId
+  }
+
+  get #seedId(): string | undefined {
+    const { seed, moreSeeds = [], watch } = this.#options
+    return [seed, ...moreSeeds].flatMap((address) => watch.lookup(address)?.nodeId ?? [])[0]
+  }
+
+  /** A primary that comes back may be empty, so without cluster mode the replica is read until the user says otherwise. */
+  #chooseStandIns(): void {
+    for (const primary of this.#ownPrimaries) {
+      const replica = this.topology.kind !== 'cluster' || this.#isDown(primary) ? this.#bestReplicaOf(primary) : undefined
+      if (replica !== undefined) this.#standIns.set(primary.shard, replica)
+    }
+  }
+
+  #isDown({ nodeId }: NodeLabel): boolean {
+    return this.topology.nodes.find((node) => node.nodeId === nodeId)?.answers === false
+  }
+
+  /** The one that the user connected to, or else the one that has got furthest. */
+  #bestReplicaOf({ nodeId: primaryId }: NodeLabel): NodeLabel | undefined {
+    const { shards, nodes } = this.topology
+    const replicaIds = shards.find((shard) => shard.primaryId === primaryId)?.replicaIds ?? []
+    const answering = nodes.filter(({ nodeId, role, answers }) => role === 'replica' && answers === true && replicaIds.includes(nodeId))
+    const seedId = this.#seedId
+    const best = answering.find(({ nodeId }) => nodeId === seedId) ?? answering.sort((a, b) => (b.replication?.offset ?? 0) - (a.replication?.offset ?? 0))[0]
+    return this.nodes.find(({ nodeId }) => nodeId === best?.nodeId)
   }
 }
 

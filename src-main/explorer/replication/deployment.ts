@@ -1,4 +1,4 @@
-import { sameAddress } from '../address.ts'
+import { formatAddress, sameAddress } from '../address.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import { LatestAnswers } from '../latest-answers.ts'
 import { SentinelWatch, type SentinelWatchOptions } from '../sentinel/sentinel-watch.ts'
@@ -46,9 +46,10 @@ export class Deployment {
     const { groups, watched } = await this.#sentinels.look(first.isSentinel ? asked : undefined, [asked, ...this.#members.addresses])
     const starts = [...(first.isSentinel ? [] : [asked]), ...watched.map(({ address }) => address), ...this.#members.addresses]
     const visits = await walkServers(starts, async (address) => (sameAddress(address, asked) ? first : (await this.#reports.from(address)).report))
-    this.#toldSources = new Map(
-      watched.flatMap(({ address, primary }) => (primary === undefined ? [] : [[idOfAddress(address), idOfAddress(primary)] as const])),
-    )
+    // Sentinels may know a server by another name than its replicas do.
+    const idOf = (address: NodeAddress): string => idOfAddress(visits.get(formatAddress(address))?.address ?? address)
+    const ids = new Map(watched.map(({ address }) => [idOfAddress(address), idOf(address)]))
+    this.#toldSources = new Map(watched.flatMap(({ address, primary }) => (primary === undefined ? [] : [[idOf(address), idOf(primary)] as const])))
     const lines = this.#members.update(visits, watched, asked, Date.now())
     const isAlone = lines.length < 2 && groups.length === 0
     return {
@@ -56,7 +57,7 @@ export class Deployment {
       viewOf: asked,
       lines,
       clusterInfo: new Map([['cluster_state', stateOf(lines, first.isSentinel)]]),
-      sentinelGroups: groups.length === 0 ? undefined : groups,
+      sentinelGroups: groups.length === 0 ? undefined : groups.map((group) => ({ ...group, primaryId: ids.get(group.primaryId) ?? group.primaryId })),
     }
   }
 

@@ -11,7 +11,10 @@ import { HELLO_CHANNEL, senderOfHello } from './sentinel-hello.ts'
 import { askSentinel, type GroupReport, type SentinelReport, type WatchedServer } from './sentinel-report.ts'
 
 export interface SentinelWatchOptions {
+  /** To the servers that they watch. */
   readonly connections: WatchConnections
+  /** If sentinels have another login. */
+  readonly sentinelConnections?: WatchConnections
   /** Called with each event of each sentinel. */
   readonly onSentinelEvent: (note: SentinelNote) => void
 }
@@ -37,10 +40,10 @@ export class SentinelWatch {
   #groups: readonly SentinelGroup[] = []
 
   constructor(options: SentinelWatchOptions) {
-    const { connections, onSentinelEvent } = options
-    this.#reports = new LatestAnswers(async (address) => askSentinel(await connections.to(address)))
+    const { connections, sentinelConnections = connections, onSentinelEvent } = options
+    this.#reports = new LatestAnswers(async (address) => askSentinel(await sentinelConnections.to(address)))
     this.#hellos = new Subscriptions(connections, HELLO_CHANNEL, ({ text }) => this.#know(senderOfHello(text)))
-    this.#events = new Subscriptions(connections, '*', ({ from, channel, text }) => {
+    this.#events = new Subscriptions(sentinelConnections, '*', ({ from, channel, text }) => {
       if (!ROUTINE.has(channel))
         onSentinelEvent({
           kind: 'sentinel',

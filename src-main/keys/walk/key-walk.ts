@@ -57,8 +57,9 @@ export class KeyWalk {
 
   get progress(): WalkProgress {
     const shards = this.#lanes.map(({ scan, ...lane }): ShardProgress => ({ ...lane, doneShare: scan?.doneShare ?? 0, keyCount: scan?.keyCount, load: this.#reach.paceOf(lane.node).load }))
-    const isComplete = shards.length > 0 && shards.every(({ state }) => state === 'done') && !this.#haveSlotsMoved && this.#unservedSlotCount === 0
-    return { shards, isComplete, haveSlotsMoved: this.#haveSlotsMoved, unservedSlotCount: this.#unservedSlotCount, mostBusyShare: BUSY_SHARES[this.speed] }
+    const forbiddenCount = this.#lanes.reduce((sum, { scan }) => sum + (scan?.forbiddenCount ?? 0), 0)
+    const isComplete = shards.length > 0 && forbiddenCount === 0 && shards.every(({ state }) => state === 'done') && !this.#haveSlotsMoved && this.#unservedSlotCount === 0
+    return { shards, isComplete, forbiddenCount, haveSlotsMoved: this.#haveSlotsMoved, unservedSlotCount: this.#unservedSlotCount, mostBusyShare: BUSY_SHARES[this.speed] }
   }
 
   /** Ends when every shard is done, has failed or was stopped; `progress` says which. Rejects only if `onKeys` does, after the other shards have stopped. */

@@ -14,6 +14,8 @@ const KEYS_A_STEP = 1000
 /** GETKEYSINSLOT has no cursor, so a fuller slot is scanned for. */
 const MOST_KEYS_OF_SLOT = 5000
 const MOST_FAILURE_CHARS = 300
+/** SCAN also lists the keys that an ACL forbids. A forbidden command is "no permissions to run". */
+const FORBIDDEN_KEY = /^NOPERM .*permissions to access/i
 
 /** A node has answered with an error. */
 export class ScanRefusal extends Error {
@@ -30,6 +32,7 @@ export class ScanRefusal extends Error {
 export class NodeScan {
   keyCount: number | undefined
   isDone = false
+  forbiddenCount = 0
   readonly #reach: Reach
   readonly #node: NodeLabel
   readonly #filter: KeyFilter
@@ -110,6 +113,10 @@ export class NodeScan {
     const outcomes = await sendRouted(this.#reach, keys.map((key) => ({ key, args: [command, key] })), { first: this.#node, speed: this.#speed() })
     return keys.filter((_, index) => {
       const { reply, fate } = outcomes[index]!
+      if (reply.type === 'error' && FORBIDDEN_KEY.test(reply.message)) {
+        this.forbiddenCount++
+        return false
+      }
       if (reply.type === 'error') throw new ScanRefusal(reply.message, fate === 'answered' ? undefined : true)
       return isKept(replyBytes(reply))
     })

@@ -37,6 +37,8 @@ export interface WalkProgress {
   readonly haveSlotsMoved: boolean
   /** Slots that have no primary, so that nobody could be asked for their keys. */
   readonly unservedSlotCount: number
+  /** Keys that were left out because the filter needs their type or expiry, and this user may not touch them. */
+  readonly forbiddenCount: number
   /** Every key that was there all the time has been seen. */
   readonly isComplete: boolean
   /** The share of each node's time that scans may take. */

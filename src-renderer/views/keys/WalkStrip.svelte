@@ -44,6 +44,7 @@
     {/each}
     {#if troubled.length > MOST_SHARDS}<p>{text.more(troubled.length - MOST_SHARDS)}</p>{/if}
     {#if progress.haveSlotsMoved}<p>{text.moved}</p>{/if}
+    {#if progress.forbiddenCount > 0}<p>{text.forbidden(formatCount(progress.forbiddenCount))}</p>{/if}
     {#if progress.unservedSlotCount > 0}<p class="failed">{text.unserved(formatCount(progress.unservedSlotCount))}</p>{/if}
   </div>
 </div>

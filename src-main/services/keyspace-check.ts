@@ -1,0 +1,33 @@
+import { Refusal } from '../contract/errors.ts'
+import { ConnectFailure } from '../explorer/connect-failure.ts'
+import type { Reach } from '../explorer/reach/reach.ts'
+
+const MOST_NAMED = 20
+
+/**
+ * Refuses a Sentinel group that is missing or unknown.
+ * @param watched the groups of the sentinel at `address`; undefined if that is another kind of server
+ */
+export function checkGroup(group: string | undefined, watched: readonly string[] | undefined, address: string): void {
+  if (watched === undefined) {
+    if (group !== undefined) throw new Refusal('REFUSED', `${address} is no sentinel, so it has no group ${group}. Give a sentinel's address, or leave the group out.`)
+    return
+  }
+  if (watched.length === 0) throw new Refusal('REFUSED', `The sentinel ${address} watches no primary.`)
+  const names = `${watched.toSorted().slice(0, MOST_NAMED).join(', ')}${watched.length > MOST_NAMED ? ', …' : ''}`
+  if (group === undefined) throw new Refusal('REFUSED', `Choose a Sentinel group first: ${names}.`)
+  if (!watched.includes(group)) throw new Refusal('REFUSED', `The sentinels watch no group ${group}, only ${names}.`)
+}
+
+/** Refuses a database that the servers don't have or don't allow. A server that is down can't say, and is asked with each new socket. */
+export async function checkKeyspace(reach: Reach): Promise<void> {
+  const { db } = reach.keyspace
+  const node = reach.primaries.find(({ nodeId }) => reach.topology.nodes.some((each) => each.nodeId === nodeId && each.answers !== false))
+  if (db === 0 || node === undefined) return
+  try {
+    await reach.sharedTo(node)
+  } catch (error) {
+    if (!(error instanceof ConnectFailure)) throw error
+    if (error.reason === 'refused' || error.reason === 'no-permission') throw new Refusal('REFUSED', `Database ${db} can't be used: ${error.message}`)
+  }
+}
