@@ -37,6 +37,8 @@ export interface KeyListView {
   readonly rows: readonly (KeyRow | FolderRow)[]
   /** Undefined if one name was looked up, which needs no scan. */
   readonly progress: WalkProgress | undefined
+  /** A key whose name is the very text of the pattern, such as `a[b]`, and the pattern that matches only that key, unless it is too long. */
+  readonly exactName?: { readonly name: string; readonly pattern: string | undefined } | undefined
 }
 
 /** A field is undefined if the server didn't tell. */

@@ -5,11 +5,12 @@ import { exactText } from '../../explorer/exact-text.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { FolderRow, KeyRow } from './browse-data.ts'
 import type { KeyTree, TreeRow } from './key-tree.ts'
+import { patternOfName } from './name-patterns.ts'
 
 const MOST_LABEL_CHARS = 200
 /** A call takes names of 65,536 characters, and a byte may need four. */
 const MOST_NAME_BYTES = 16_000
-const MOST_PATTERN_CHARS = 4096
+export const MOST_PATTERN_CHARS = 4096
 
 /** A row as the page gets it. */
 export function shownRow({ kind, name: bytes, parent, depth, isOpen }: TreeRow, tree: KeyTree, reach: Reach): KeyRow | FolderRow {
@@ -18,7 +19,7 @@ export function shownRow({ kind, name: bytes, parent, depth, isOpen }: TreeRow, 
     const slot = reach.topology.kind === 'cluster' ? keySlot(bytes) : undefined
     return { kind, name, depth, label: labelOf(bytes.slice(parent.length)), slot, owner: reach.ownerOf(bytes) }
   }
-  const pattern = name === undefined ? undefined : exactText(`${bytes.replace(/[*?[\]\\]/g, '\\$&')}*`)
+  const pattern = name === undefined ? undefined : exactText(`${patternOfName(bytes)}*`)
   const label = labelOf(bytes.slice(parent.length, -tree.separator!.length))
   return { kind, name, depth, label, isOpen, keyCount: tree.keyCountIn(bytes), pattern: pattern !== undefined && pattern.length <= MOST_PATTERN_CHARS ? pattern : undefined }
 }

@@ -1,13 +1,15 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { bytesFromExact } from '../../explorer/exact-text.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { bytesFromExact, exactText } from '../../explorer/exact-text.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { sendRouted } from '../../explorer/reach/routed.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import type { KeyListView } from './browse-data.ts'
-import { factsOfKeys } from './key-facts.ts'
-import { shownRow } from './key-rows.ts'
+import { MOST_PATTERN_CHARS, shownRow } from './key-rows.ts'
 import { KeyTree } from './key-tree.ts'
+import { nameOfPattern, patternOfName } from './name-patterns.ts'
 
 export interface SearchLimits {
   /** The scan pauses here, so that opening the list doesn't read all of a large cluster. */
@@ -37,6 +39,7 @@ export class KeySearch {
   #state: KeyListView['state'] = 'scanning'
   #pauseAtCount: number
   #nameBytes = 0
+  #exactName: KeyListView['exactName']
 
   constructor(reach: Reach, options: KeySearchOptions) {
     this.#reach = reach
@@ -48,13 +51,8 @@ export class KeySearch {
 
   /** Ends with the scan. */
   async run(): Promise<void> {
-    const { filter, speed } = this.#options
     try {
-      if (!(await this.#lookUpName()) && this.#state !== 'ended') {
-        this.#walk = new KeyWalk(this.#reach, { filter, speed, onKeys: (keys) => this.#take(keys) })
-        if (this.#state === 'paused') this.#walk.pause()
-        await this.#walk.run()
-      }
+      await Promise.all([this.#lookUpPatternAsName(), this.#find()])
       if (this.tree.keyCount <= FEW_KEYS) await this.tree.revealAll()
     } finally {
       if (this.#state !== 'full') this.#state = 'ended'
@@ -65,7 +63,7 @@ export class KeySearch {
     const { tree } = this
     const { keyCount, rowCount } = tree
     const rows = Array.from({ length: Math.max(0, Math.min(count, rowCount - first)) }, (_, at) => shownRow(tree.rowAt(first + at)!, tree, this.#reach))
-    return { state: this.#state, keyCount, rowCount, first, rows, progress: this.#walk?.progress }
+    return { state: this.#state, keyCount, rowCount, first, rows, progress: this.#walk?.progress, exactName: this.#exactName }
   }
 
   setSpeed(speed: ScanSpeed): void {
@@ -91,15 +89,44 @@ export class KeySearch {
     this.#walk?.stop()
   }
 
+  get #isByPatternOnly(): boolean {
+    const { type, expiry, slots } = this.#options.filter
+    return (type ?? expiry ?? slots) === undefined
+  }
+
+  async #find(): Promise<void> {
+    if ((await this.#lookUpName()) || this.#state === 'ended') return
+    const { filter, speed } = this.#options
+    this.#walk = new KeyWalk(this.#reach, { filter, speed, onKeys: (keys) => this.#take(keys) })
+    if (this.#state === 'paused') this.#walk.pause()
+    await this.#walk.run()
+  }
+
   /** A pattern without wildcards is one name, which its owner can be asked for. @returns whether that has answered the search */
   async #lookUpName(): Promise<boolean> {
-    const { pattern, type, expiry, slots } = this.#options.filter
-    const key = bytesFromExact(pattern)
-    if (pattern === '' || /[*?[\\]/.test(key) || (type ?? expiry ?? slots) !== undefined) return false
-    const found = (await factsOfKeys(this.#reach, [pattern]))[0]!.type
-    if (found !== undefined && found !== 'none') this.tree.add(key)
+    const { pattern } = this.#options.filter
+    const key = nameOfPattern(bytesFromExact(pattern))
+    if (pattern === '' || key === undefined || !this.#isByPatternOnly) return false
+    const exists = await this.#exists(key)
+    if (exists === true) this.tree.add(key)
     // If the owner doesn't answer, the scan will say why.
-    return found !== undefined
+    return exists !== undefined
+  }
+
+  /** A pasted name such as `a[b]` is read as a pattern, which matches other keys and not that one. */
+  async #lookUpPatternAsName(): Promise<void> {
+    const typed = bytesFromExact(this.#options.filter.pattern)
+    if (nameOfPattern(typed) === typed || (await this.#exists(typed)) !== true) return
+    if (this.#isByPatternOnly) this.tree.add(typed)
+    const only = exactText(patternOfName(typed))
+    this.#exactName = { name: exactText(typed), pattern: only.length <= MOST_PATTERN_CHARS ? only : undefined }
+  }
+
+  /** @returns undefined if its owner doesn't tell */
+  async #exists(key: Bytes): Promise<boolean | undefined> {
+    const [sent] = await sendRouted(this.#reach, [{ key, args: ['TYPE', key] }])
+    const type = replyBytes(sent!.reply)
+    return type === undefined ? undefined : type !== 'none'
   }
 
   #take(keys: readonly Bytes[]): void {

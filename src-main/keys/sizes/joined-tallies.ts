@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { exactText } from '../../explorer/exact-text.ts'
+import { patternOfName } from '../browse/name-patterns.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import type { NameTally } from './name-tally.ts'
@@ -33,7 +34,7 @@ export function joinedTallies(shards: readonly TalliedShard[], filter: KeyFilter
     slotsByKeys: isCluster ? fullestSlots(shards, 'keyCount') : [],
     slotsBySize: isCluster ? fullestSlots(shards, 'sizeBytes') : [],
     types: groups(shards.map(({ tally }) => tally.types), (type) => (/^[!-~]{1,40}$/.test(type) ? { ...filter, type } : undefined)),
-    prefixes: groups(shards.map(({ tally }) => tally.prefixes), (prefix) => (prefix === '' ? undefined : { ...filter, pattern: exactText(`${prefix.replace(/[*?[\]\\]/g, '\\$&')}*`) })),
+    prefixes: groups(shards.map(({ tally }) => tally.prefixes), (prefix) => (prefix === '' ? undefined : { ...filter, pattern: exactText(`${patternOfName(prefix)}*`) })),
   }
 }
 

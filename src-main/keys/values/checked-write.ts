@@ -2,6 +2,7 @@ import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
 import { accepted, type Command, type KeyLine, lacksScripts, numberOf, ValueRefusal } from './key-line.ts'
+import { isBarred, requireRights } from './rights.ts'
 import type { EditOutcome } from './value-data.ts'
 import { LUA_VERSION, versionOf } from './version.ts'
 
@@ -18,9 +19,15 @@ export interface Check {
 export interface CheckedWrite {
   readonly checks: readonly Check[]
   readonly writes: readonly Command[]
+  /** Runs instead of the writes, after the checks, for a user who may run neither scripts nor transactions. */
+  readonly withoutTransaction?: () => Promise<EditOutcome>
 }
 
 const MOST_TRIES = 20
+/** A command in the script is forbidden or renamed. Only outside of scripts do all servers say which. */
+const BARRED_IN_SCRIPT = /Unknown (Redis )?command called|Invalid command passed|ACL failure in script|The user executing the script can't/
+/** A full server takes these, but Redis 6.2 not in a transaction. */
+const FREEING = /^(HDEL|SREM|ZREM|LREM|UNLINK|DEL)$/
 
 /** ARGV: the number of checks, their versions (after a ! if denied), and then each command after its length. Gives the number of the check that failed, or 0. */
 const SCRIPT = `${LUA_VERSION}
@@ -47,15 +54,19 @@ return 0`
 /** A script goes first: WATCH gives up whenever any member of the key is written, which on a busy key is always. @throws ValueRefusal */
 export async function writeChecked(line: KeyLine, plan: CheckedWrite): Promise<EditOutcome> {
   const { checks, writes } = plan
+  await requireRights(line, writes.slice(1))
   const commands = [...checks.map(({ command }) => command), ...writes].flatMap((command) => [String(command.length), ...command])
   const [sent] = await line.send([['EVAL', SCRIPT, '1', line.key, String(checks.length), ...checks.map(({ version, isDenied }) => (isDenied === true ? `!${version}` : version)), ...commands]])
   if (sent!.fate === 'lost') return 'unknown'
-  if (lacksScripts(sent!.reply)) return writeWatched(line, plan)
+  if (lacksScripts(sent!.reply) || (sent!.reply.type === 'error' && BARRED_IN_SCRIPT.test(sent!.reply.message))) {
+    const outcome = await writeWatched(line, plan)
+    return outcome === 'no-transaction' ? writeUnwatched(line, plan) : outcome
+  }
   const failed = numberOf(accepted(sent!.reply))
   return failed === 0 ? 'done' : (checks[(failed ?? 0) - 1]?.otherwise ?? 'unknown')
 }
 
-async function writeWatched(line: KeyLine, plan: CheckedWrite): Promise<EditOutcome> {
+async function writeWatched(line: KeyLine, plan: CheckedWrite): Promise<EditOutcome | 'no-transaction'> {
   for (let tryCount = 0; tryCount < MOST_TRIES; tryCount++) {
     // This finds the node that has the key now.
     const [found] = await line.send([['TYPE', line.key]])
@@ -72,18 +83,22 @@ async function writeWatched(line: KeyLine, plan: CheckedWrite): Promise<EditOutc
 }
 
 /** @returns undefined if the key was written or has moved meanwhile, so that nothing has run */
-async function tryWatched(connection: NodeConnection, { key }: KeyLine, { checks, writes }: CheckedWrite, isAsked: boolean): Promise<EditOutcome | undefined> {
+async function tryWatched(connection: NodeConnection, { key }: KeyLine, { checks, writes }: CheckedWrite, isAsked: boolean): Promise<EditOutcome | 'no-transaction' | undefined> {
   const asking = isAsked ? [['ASKING']] : []
   const looks = [['WATCH', key], ...checks.map(({ command }) => command)]
   const [watched, ...replies] = (await connection.pipeline(looks.flatMap((command) => [...asking, command]))).filter((_, at) => !isAsked || at % 2 === 1)
   if ([watched!, ...replies].some(isRedirect)) return undefined
+  if (isBarred(watched!)) return 'no-transaction'
   accepted(watched!)
-  const failed = checks.find(({ version, isDenied = false }, at) => (versionOf(replyBytes(replyItems(accepted(replies[at]!))?.[0] ?? replies[at])) === version) === isDenied)
+  const failed = failedCheck(checks, replies)
   if (failed !== undefined) return failed.otherwise
   // If MULTI were refused in the same pipeline, the writes would run unchecked. ASKING lasts until EXEC.
-  accepted((await connection.pipeline([...asking, ['MULTI']])).at(-1)!)
+  const begun = (await connection.pipeline([...asking, ['MULTI']])).at(-1)!
+  if (isBarred(begun)) return 'no-transaction'
+  accepted(begun)
   const queued = await connection.pipeline(writes)
   if (queued.some(isRedirect)) return undefined
+  if (queued.some((reply) => reply.type === 'error' && reply.message.startsWith('OOM ')) && writes.every(([name]) => FREEING.test(name!))) return 'no-transaction'
   queued.forEach(accepted)
   try {
     const result = await connection.send(['EXEC'])
@@ -96,13 +111,43 @@ async function tryWatched(connection: NodeConnection, { key }: KeyLine, { checks
   }
 }
 
+/** Nothing can keep another client from writing after the checks. So they are sent once more right before the write, which shows whether one did. */
+async function writeUnwatched(line: KeyLine, { checks, writes: [first, ...rest], withoutTransaction }: CheckedWrite): Promise<EditOutcome> {
+  const looks = checks.map(({ command }) => command)
+  const failed = failedCheck(checks, await line.ask(...looks))
+  if (failed !== undefined) return failed.otherwise
+  if (withoutTransaction !== undefined) return withoutTransaction()
+  if (first === undefined) return 'done'
+  const sent = await line.send([...looks, first])
+  const { fate, reply } = sent.pop()!
+  if (fate === 'lost') return 'unknown'
+  const replies = sent.map((each) => each.reply)
+  const late = checks.find((check, at) => replies[at]!.type === 'error' || !holds(check, replies[at]!))
+  // So answers a SET with NX or XX that has written nothing.
+  if (accepted(reply).type === 'nil') return late?.otherwise ?? 'changed'
+  // A key that another client has just made must not get the expiry that was meant for a new one.
+  if (late !== undefined && rest[0]?.[0] === 'PEXPIRE') return 'raced'
+  if ((await line.ask(...rest)).some(({ type }) => type === 'error')) return 'partial'
+  return late === undefined ? 'done' : 'raced'
+}
+
+/** @throws ValueRefusal if a reply before the first failure is an error */
+function failedCheck(checks: readonly Check[], replies: readonly RespValue[]): Check | undefined {
+  return checks.find((check, at) => !holds(check, accepted(replies[at]!)))
+}
+
+function holds({ version, isDenied = false }: Check, reply: RespValue): boolean {
+  return (versionOf(replyBytes(replyItems(reply)?.[0] ?? reply)) === version) !== isDenied
+}
+
 function isRedirect(reply: RespValue): boolean {
   return reply.type === 'error' && /^(MOVED|ASK) /.test(reply.message)
 }
 
-/** A single command that needs no check. @throws ValueRefusal */
-export async function writeOnce(line: KeyLine, command: Command, outcomeOf: (reply: RespValue) => EditOutcome): Promise<EditOutcome> {
-  const [sent] = await line.send([command])
+/** A single command that needs no check: the first of several with the same effect that this user may run. @throws ValueRefusal */
+export async function writeOnce<T>(line: KeyLine, [command, ...others]: readonly Command[], outcomeOf: (reply: RespValue) => T): Promise<T | 'unknown'> {
+  const [sent] = await line.send([command!])
+  if (isBarred(sent!.reply) && others.length > 0) return writeOnce(line, others, outcomeOf)
   return sent!.fate === 'lost' ? 'unknown' : outcomeOf(sent!.reply)
 }
 

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import { bytesFromExact } from '../../explorer/exact-text.ts'
@@ -7,7 +6,10 @@ import { WHOLE_BYTES } from '../formats/limits.ts'
 import { bytesFromTyped } from '../formats/typed-value.ts'
 import { type Check, type CheckedWrite, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { accepted, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import { changeItem, removeItem } from './list-edits.ts'
+import { fieldTtls } from './member-pages.ts'
 import { rename } from './rename.ts'
+import { DELETIONS, isBarred } from './rights.ts'
 import type { Edit, EditOutcome, NewMember, Place } from './value-data.ts'
 
 const SCORE = /^[+-]?(inf|(\d+\.?\d*|\.\d+)(e[+-]?\d+)?)$/i
@@ -23,29 +25,31 @@ export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome>
       return writeChecked(line, { checks: [hasType(key, edit.member.type), ...checks], writes })
     }
     case 'change':
-      return writeChecked(line, await change(line, edit.place, edit.version, valueOf(edit.value)))
+      return change(line, edit.place, edit.version, valueOf(edit.value))
     case 'remove':
       return remove(line, edit.place, edit.version)
     case 'score': {
       const name = bytesFromExact(edit.name)
-      return writeChecked(line, { checks: [hasType(key, 'zset'), replyIs(['ZSCORE', key, name], edit.seenScore, 'changed')], writes: [['ZADD', key, scoreOf(edit.score), name]] })
+      return writeChecked(line, { checks: [hasType(key, 'zset'), replyIs(['ZSCORE', key, name], edit.seenScore, 'changed')], writes: [['ZADD', key, 'XX', scoreOf(edit.score), name]] })
     }
     case 'expire':
       return expire(line, edit.field, edit.ttlMs)
     case 'acknowledge':
-      return writeOnce(line, ['XACK', key, bytesFromExact(edit.group), edit.id], doneIfCounted)
+      return writeOnce(line, [['XACK', key, bytesFromExact(edit.group), edit.id]], doneIfCounted)
     case 'rename':
       return rename(line, bytesFromExact(edit.to))
     case 'delete':
-      return writeOnce(line, ['UNLINK', key], doneIfCounted)
+      return writeOnce(line, DELETIONS.map((name) => [name, key]), doneIfCounted)
   }
 }
 
 function create(line: KeyLine, member: NewMember, ttlMs: number | undefined): Promise<EditOutcome> {
   const { key } = line
+  const checks = [replyIs(['TYPE', key], 'none', 'exists')]
+  if (member.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, valueOf(member.value), 'NX', ...(ttlMs === undefined ? [] : ['PX', String(ttlMs)])]] })
   // In a transaction, the expiry is set also if the first write fails. That does no harm, for then there is no key.
   const expiry = ttlMs === undefined ? [] : [['PEXPIRE', key, String(ttlMs)]]
-  return writeChecked(line, { checks: [replyIs(['TYPE', key], 'none', 'exists')], writes: [...addition(key, member).writes, ...expiry] })
+  return writeChecked(line, { checks, writes: [...addition(key, member).writes, ...expiry] })
 }
 
 function addition(key: Bytes, member: NewMember): CheckedWrite {
@@ -53,7 +57,7 @@ function addition(key: Bytes, member: NewMember): CheckedWrite {
   const value = valueOf(member.value)
   switch (member.type) {
     case 'string':
-      return { checks: [replyIs(['TYPE', key], 'none', 'exists')], writes: [['SET', key, value]] }
+      return { checks: [replyIs(['TYPE', key], 'none', 'exists')], writes: [['SET', key, value, 'NX']] }
     case 'hash':
       return { checks: [replyIs(['HEXISTS', key, bytesFromExact(member.name)], '0', 'exists')], writes: [['HSET', key, bytesFromExact(member.name), value]] }
     case 'list':
@@ -61,22 +65,27 @@ function addition(key: Bytes, member: NewMember): CheckedWrite {
     case 'set':
       return { checks: [replyIs(['SISMEMBER', key, value], '0', 'exists')], writes: [['SADD', key, value]] }
     case 'zset':
-      return { checks: [replyIs(['ZSCORE', key, value], undefined, 'exists')], writes: [['ZADD', key, scoreOf(member.score), value]] }
+      return { checks: [replyIs(['ZSCORE', key, value], undefined, 'exists')], writes: [['ZADD', key, 'NX', scoreOf(member.score), value]] }
   }
 }
 
-async function change(line: KeyLine, place: Place, version: string, value: Bytes): Promise<CheckedWrite> {
+async function change(line: KeyLine, place: Place, version: string, value: Bytes): Promise<EditOutcome> {
   const { key } = line
   if (place.type === 'stream') throw new ValueRefusal('The entries of a stream can’t be changed.')
   if (!(parseInt(version, 10) <= WHOLE_BYTES)) throw new ValueRefusal('Only a value that was read whole can be changed.')
   const checks = isUnchanged(key, place, version)
-  if (place.type === 'string') return { checks, writes: [['SET', key, value, 'KEEPTTL']] }
-  if (place.type === 'list') return { checks, writes: [['LSET', key, String(place.index), value]] }
+  if (place.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, value, 'XX', 'KEEPTTL']] })
+  if (place.type === 'list') return changeItem(line, { index: place.index, version, checks }, value)
+  return writeChecked(line, await namedChange(line, place, checks, value))
+}
+
+async function namedChange(line: KeyLine, place: Extract<Place, { name: string }>, checks: readonly Check[], value: Bytes): Promise<CheckedWrite> {
+  const { key } = line
   const name = bytesFromExact(place.name)
   if (place.type === 'hash') {
     // HSET drops the field's expiry, so that is set again.
     const asking = ['HPEXPIRETIME', key, 'FIELDS', '1', name]
-    const expiresAtMs = await fieldExpiry(line, asking)
+    const expiresAtMs = await fieldExpiry(line, name, asking)
     const expiry = expiresAtMs !== undefined && expiresAtMs > 0 ? [['HPEXPIREAT', key, String(expiresAtMs), 'FIELDS', '1', name]] : []
     return { checks: expiresAtMs === undefined ? checks : [...checks, replyIs(asking, String(expiresAtMs), 'changed')], writes: [['HSET', key, name, value], ...expiry] }
   }
@@ -88,21 +97,24 @@ async function change(line: KeyLine, place: Place, version: string, value: Bytes
 }
 
 /** @returns undefined if the server has no expiry of fields */
-async function fieldExpiry(line: KeyLine, asking: Command): Promise<number | undefined> {
+async function fieldExpiry(line: KeyLine, name: Bytes, asking: Command): Promise<number | undefined> {
   const [reply] = await line.ask(asking)
-  if (reply!.type === 'error' && /^ERR unknown command|WRONGTYPE/.test(reply!.message)) return undefined
+  if (reply!.type === 'error' && reply!.message.includes('WRONGTYPE')) return undefined
+  if (isBarred(reply!)) {
+    // Only a field that has an expiry needs the command.
+    const [ttlMs] = await fieldTtls(line, [name])
+    if (ttlMs === undefined ? reply!.type === 'error' && reply!.message.startsWith('ERR') : ttlMs < 0) return undefined
+  }
   return numberOf(replyItems(accepted(reply!))?.[0])
 }
 
 function remove(line: KeyLine, place: Place, version: string): Promise<EditOutcome> {
   const { key } = line
   if (place.type === 'string') throw new ValueRefusal('A string has no members.')
-  if (place.type === 'stream') return writeOnce(line, ['XDEL', key, place.id], doneIfCounted)
+  if (place.type === 'stream') return writeOnce(line, [['XDEL', key, place.id]], doneIfCounted)
   const checks = isUnchanged(key, place, version)
-  if (place.type !== 'list') return writeChecked(line, { checks, writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, bytesFromExact(place.name)]] })
-  // No command removes by index, and LREM would take the first of several equal items.
-  const mark = `slotscope-removed-${randomUUID()}`
-  return writeChecked(line, { checks, writes: [['LSET', key, String(place.index), mark], ['LREM', key, '1', mark]] })
+  if (place.type === 'list') return removeItem(line, { index: place.index, version, checks })
+  return writeChecked(line, { checks, writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, bytesFromExact(place.name)]] })
 }
 
 function isUnchanged(key: Bytes, place: Exclude<Place, { type: 'stream' }>, version: string): Check[] {
@@ -123,10 +135,10 @@ async function expire(line: KeyLine, field: string | undefined, ttlMs: number | 
   if (field !== undefined) {
     const fields = ['FIELDS', '1', bytesFromExact(field)]
     const command = ttlMs === undefined ? ['HPERSIST', key, ...fields] : ['HPEXPIRE', key, String(ttlMs), ...fields]
-    return writeOnce(line, command, (reply) => ((numberOf(replyItems(accepted(reply))?.[0]) ?? -2) === -2 ? 'gone' : 'done'))
+    return writeOnce(line, [command], (reply) => ((numberOf(replyItems(accepted(reply))?.[0]) ?? -2) === -2 ? 'gone' : 'done'))
   }
-  if (ttlMs !== undefined) return writeOnce(line, ['PEXPIRE', key, String(ttlMs)], doneIfCounted)
-  const outcome = await writeOnce(line, ['PERSIST', key], doneIfCounted)
+  if (ttlMs !== undefined) return writeOnce(line, [['PEXPIRE', key, String(ttlMs)], ...(ttlMs % 1000 === 0 ? [['EXPIRE', key, String(ttlMs / 1000)]] : [])], doneIfCounted)
+  const outcome = await writeOnce(line, [['PERSIST', key]], doneIfCounted)
   // PERSIST also answers 0 for a key that has no expiry.
   return outcome === 'gone' ? doneIfCounted(await line.read(['EXISTS', key])) : outcome
 }

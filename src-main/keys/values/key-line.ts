@@ -7,9 +7,19 @@ import { type Routed, sendRouted } from '../../explorer/reach/routed.ts'
 
 export type Command = readonly Bytes[]
 
+/** What servers put around an error that arose in a script. */
+const SCRIPT_WORDS = /^ERR Error running script .*@user_script: ?\d+: -?| script: ([\da-f]{40}, )?on @user_script.*$/g
+
 /** What was asked for can't be done, and nothing was changed. */
 export class ValueRefusal extends Error {
   override readonly name = 'ValueRefusal'
+  /** The server's error, if that is the reason. */
+  readonly reply: RespValue | undefined
+
+  constructor(message: string, reply?: RespValue) {
+    super(message)
+    this.reply = reply
+  }
 }
 
 /** The way to one key, wherever its slot is. */
@@ -41,8 +51,9 @@ export class KeyLine {
 export function accepted(reply: RespValue): RespValue {
   if (reply.type !== 'error') return reply
   if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal('The key has another type by now.')
-  if (reply.message.startsWith('TRYAGAIN')) throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
-  throw new ValueRefusal(textFromBytes(reply.message.replace(/ script: ([\da-f]{40}, )?on @user_script.*$/, '')))
+  // A user who may not send ASKING is sent back and forth.
+  if (/^(TRYAGAIN|ASK|MOVED) /.test(reply.message)) throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
+  throw new ValueRefusal(textFromBytes(reply.message.replace(SCRIPT_WORDS, '')), reply)
 }
 
 export function numberOf(reply: RespValue | undefined): number | undefined {

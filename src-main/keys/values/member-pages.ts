@@ -80,10 +80,21 @@ async function scanPage(line: KeyLine, type: keyof typeof SCANS, { cursor = '0',
   } while (at !== '0' && found.size < count / 2 && performance.now() < untilMs)
   const isCompact = start === '0' && at === '0' && roundCount === 1
   const end = isCompact ? Number(skipped) + MOST_ROWS : found.size
-  const members = [...found.values()].slice(isCompact ? Number(skipped) : 0, end)
-  const ttls = type === 'hash' ? await fieldTtls(line, members.map(([name]) => name!.bytes)) : []
+  const scanned = [...found.values()].slice(isCompact ? Number(skipped) : 0, end)
+  // A name such as `a[b]` doesn't match itself as a pattern. It leads the first page, and is on no other.
+  const name = bytesFromExact(pattern)
+  const named = /[*?[]/.test(name) ? await memberNamed(line, type, name) : undefined
+  const members = named === undefined ? scanned : [...(cursor === '0' ? [named] : []), ...scanned.filter(([each]) => each!.bytes !== name)]
+  const ttls = type === 'hash' ? await fieldTtls(line, members.map(([each]) => each!.bytes)) : []
   const rows = members.map((member, index) => ({ ...namedRow(type, member), ttlMs: isWhole(member[0]!) && (ttls[index] ?? -1) >= 0 ? ttls[index] : undefined }))
   return { rows, next: at !== '0' ? at : end < found.size ? `0-${end}` : undefined }
+}
+
+async function memberNamed(line: KeyLine, type: keyof typeof SCANS, name: Bytes): Promise<Clip[] | undefined> {
+  const own = { bytes: name, sizeBytes: name.length, version: '' }
+  if (type === 'set') return numberOf(await line.read(['SISMEMBER', line.key, name])) === 1 ? [own] : undefined
+  const value = clipOf(await readClipped(line, [type === 'hash' ? 'HGET' : 'ZSCORE', line.key, name]))
+  return value && [own, value]
 }
 
 /** Empty if the server has no expiry of fields. */

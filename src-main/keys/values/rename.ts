@@ -1,21 +1,44 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { FOREIGN_DUMP } from '../bulk/key-writer.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
-import { replyIs, writeChecked, writeOnce } from './checked-write.ts'
-import { clipOf, isWhole, readClipped } from './clipped-read.ts'
+import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
+import { type Clip, clipOf, isWhole, readClipped } from './clipped-read.ts'
+import { copyByElements, haveSameGroups } from './copy-by-elements.ts'
 import { readHead } from './key-head.ts'
-import { accepted, bytesOf, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
-import type { EditOutcome } from './value-data.ts'
+import { accepted, bytesOf, type Command, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import { DELETIONS, deletionOf, isBarred } from './rights.ts'
+import type { EditOutcome, KeyHead } from './value-data.ts'
+import { versionOf } from './version.ts'
 
 /** DUMP holds the server up while it runs, so a key that is clearly too large is not even tried. */
 const MOST_MEMORY_BYTES = 8 * WHOLE_BYTES
 const TOO_LARGE = `The new name is in another slot, and only keys of up to ${WHOLE_BYTES / 1024 / 1024} MB are moved there. A name with the same hash tag works for any size.`
 
+const NOT_KEPT = 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.'
+const OTHER_GROUPS = 'RESTORE is refused, and a copy made with other commands did not have the same pending entries. The key keeps its name.'
+/** By how much two readings of one expiry may differ, beyond the time that they took. */
+const EXPIRY_SLACK_MS = 50
+
+/** A key as it was before it was copied. */
+interface Original {
+  readonly head: KeyHead
+  readonly dump: Clip
+  /** -1 if it never expires. */
+  readonly ttlMs: number
+  /** By `performance.now()`, just before `ttlMs` was asked for. */
+  readonly askedAtMs: number
+  /** The reply to PEXPIRETIME, which servers before 7.0 don't have. */
+  readonly expiry: RespValue
+  readonly deletion: Command
+}
+
 /** Never overwrites a key. @throws ValueRefusal */
 export async function rename(line: KeyLine, to: Bytes): Promise<EditOutcome> {
   if (line.reach.topology.kind === 'cluster' && keySlot(line.key) !== keySlot(to)) return moveToSlot(line, new KeyLine(line.reach, to))
-  return writeOnce(line, ['RENAMENX', line.key, to], (reply) => {
+  return writeOnce(line, [['RENAMENX', line.key, to]], (reply) => {
     if (reply.type === 'error' && reply.message.startsWith('ERR no such key')) return 'gone'
     return numberOf(accepted(reply)) === 1 ? 'done' : 'exists'
   })
@@ -23,29 +46,82 @@ export async function rename(line: KeyLine, to: Bytes): Promise<EditOutcome> {
 
 /** No command does this. So the key is copied, and deleted only if the copy is there and the key is still the same. */
 async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome> {
+  const original = await readOriginal(source)
+  if (original === undefined) return 'gone'
+  if ((await readHead(target)).type !== 'none') return 'exists'
+  const restored = await writeOnce(target, [['RESTORE', target.key, String(Math.max(0, original.ttlMs)), original.dump.bytes]], outcomeOfRestore)
+  const copied = restored === 'refused' ? await copyByElements(source, target) : restored
+  if (copied !== 'done') return copied
+  const end = await finish(source, target, original, restored === 'refused').catch((error: unknown) => {
+    // The user must hear of the copy, whatever has kept the old key from being deleted.
+    if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'both' as const
+    throw error
+  })
+  if (end instanceof ValueRefusal) throw end
+  return end
+}
+
+/** Also makes sure that the key can be deleted later. @returns undefined if it is gone */
+async function readOriginal(source: KeyLine): Promise<Original | undefined> {
   const { key } = source
   const head = await readHead(source)
+  if (head.type === 'none') return undefined
   if (Math.max(head.memoryBytes ?? 0, head.length ?? 0) > MOST_MEMORY_BYTES) throw new ValueRefusal(TOO_LARGE)
+  const deletion = await deletionOf(source)
+  const askedAtMs = performance.now()
   const [expiry, ttl] = await source.ask(['PEXPIRETIME', key], ['PTTL', key])
   const ttlMs = numberOf(accepted(ttl!)) ?? -2
   const dump = clipOf(await readClipped(source, ['DUMP', key], { wanted: 1 }))
-  if (dump === undefined || ttlMs === -2 || ttlMs === 0) return 'gone'
+  if (dump === undefined || ttlMs === -2 || ttlMs === 0) return undefined
   if (!isWhole(dump)) throw new ValueRefusal(TOO_LARGE)
-  const copied = await writeOnce(target, ['RESTORE', target.key, String(Math.max(0, ttlMs)), dump.bytes], (reply) => {
-    if (reply.type === 'error' && reply.message.startsWith('BUSYKEY')) return 'exists'
-    accepted(reply)
-    return 'done'
-  })
-  if (copied !== 'done') return copied
-  // Servers before 7.0 have no PEXPIRETIME.
-  const sameExpiry = expiry!.type === 'integer' ? [replyIs(['PEXPIRETIME', key], bytesOf(expiry), 'both')] : []
-  try {
-    const copy = await readHead(target)
-    if (copy.type !== head.type || copy.length !== head.length) return 'both'
-    return await writeChecked(source, { checks: [...sameExpiry, { command: ['DUMP', key], version: dump.version, otherwise: 'both' }], writes: [['UNLINK', key]] })
-  } catch (error) {
-    // The user must hear of the copy, whatever has kept the old key from being deleted.
-    if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'both'
-    throw error
+  return { head, dump, ttlMs, askedAtMs, expiry: expiry!, deletion }
+}
+
+function outcomeOfRestore(reply: RespValue): EditOutcome | 'refused' {
+  if (reply.type === 'error' && reply.message.startsWith('BUSYKEY')) return 'exists'
+  if (isBarred(reply) || (reply.type === 'error' && FOREIGN_DUMP.test(reply.message))) return 'refused'
+  accepted(reply)
+  return 'done'
+}
+
+/** Looks at the copy, and deletes the original. @returns a refusal if no copy is left */
+async function finish(source: KeyLine, target: KeyLine, original: Original, isRebuilt: boolean): Promise<EditOutcome | ValueRefusal> {
+  const { head, dump, deletion } = original
+  const copy = await readHead(target)
+  if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
+  if (copy.type !== head.type || copy.length !== head.length) return 'both'
+  if (isRebuilt && head.type === 'stream' && !(await haveSameGroups(source, target))) {
+    const isOnlyCopy = (await readHead(source)).type === 'none'
+    return !isOnlyCopy && (await writeOnce(target, DELETIONS.map((name) => [name, target.key]), numberOf)) === 1 ? new ValueRefusal(OTHER_GROUPS) : 'both'
   }
+  const sameExpiry = await expiryCheck(source, original)
+  if (sameExpiry === undefined) return 'both'
+  const checks = [sameExpiry, { command: ['DUMP', source.key], version: dump.version, otherwise: 'both' } as const]
+  return writeChecked(source, { checks, writes: [deletion], withoutTransaction: () => deleteUnwatched(source, target, original) })
+}
+
+/** @returns undefined if the expiry has changed already */
+async function expiryCheck(source: KeyLine, { expiry, ttlMs, askedAtMs }: Original): Promise<Check | undefined> {
+  if (expiry.type === 'integer') return replyIs(['PEXPIRETIME', source.key], bytesOf(expiry), 'both')
+  const asking = ['PTTL', source.key]
+  const lasts = replyIs(asking, '-1', 'both')
+  if (ttlMs === -1) return lasts
+  const passedMs = ttlMs - numberOf(await source.read(asking))!
+  return passedMs >= 0 && passedMs <= performance.now() - askedAtMs + EXPIRY_SLACK_MS ? { ...lasts, isDenied: true } : undefined
+}
+
+/** A client may write between the check and the deletion. So the key is read once more as it is deleted, and the copy follows if it differs. */
+async function deleteUnwatched(source: KeyLine, target: KeyLine, { dump, deletion }: Original): Promise<EditOutcome> {
+  const copy = replyBytes((await target.ask(['DUMP', target.key]))[0])
+  const [last, ttl, deleted] = await source.send([['DUMP', source.key], ['PTTL', source.key], deletion])
+  if (deleted!.fate === 'lost') return 'unknown'
+  accepted(deleted!.reply)
+  const bytes = replyBytes(last!.reply)
+  if (bytes === dump.bytes) return 'done'
+  if (bytes === undefined || copy === undefined) return 'raced'
+  const writes = [['RESTORE', target.key, String(Math.max(0, numberOf(ttl!.reply) ?? 0)), bytes, 'REPLACE']]
+  return writeChecked(target, { checks: [{ command: ['DUMP', target.key], version: versionOf(copy), otherwise: 'raced' }], writes }).catch((error: unknown) => {
+    if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'raced'
+    throw error
+  })
 }
