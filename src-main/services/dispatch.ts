@@ -27,7 +27,7 @@ export async function dispatch(
   try {
     // The argument was parsed with the schema of this call, but TypeScript cannot see that.
     const value = await (table[call] as Call<CallName>)(parsed.output as never, caller)
-    return { ok: true, value: ECHOES.has(call) ? value : safePayload(value) }
+    return { ok: true, value: ECHOES.has(call) ? value : safePayload(value, call === 'values.open') }
   } catch (failure) {
     if (failure instanceof Refusal) return { ok: false, code: failure.code, message: safePayload(failure.message), ...(failure.about === undefined ? {} : { about: failure.about }) }
     log(`${call} failed: ${withoutSecrets(traceOf(failure), arg)}`)

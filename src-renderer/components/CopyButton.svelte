@@ -2,7 +2,14 @@
   import { getApp } from '../state/app.svelte.ts'
   import Icon from './Icon.svelte'
 
-  const { text, label, showLabel = false }: { text: () => string; label: string; showLabel?: boolean } = $props()
+  interface Props {
+    text: () => string
+    label: string
+    showLabel?: boolean
+    /** Some words of the label, where all of it would be too long. */
+    shownLabel?: string | undefined
+  }
+  const { text, label, showLabel = false, shownLabel = showLabel ? label : undefined }: Props = $props()
   const app = getApp()
   const SHOWN_MS = 1_600
   let copied = $state(false)
@@ -21,6 +28,6 @@
 
 <button type="button" class="icon-button" onclick={copy} aria-label={label} title={label}>
   <Icon name={copied ? 'done' : 'copy'} size={14} />
-  {#if showLabel}<span>{copied ? app.messages.app.copied : label}</span>{/if}
+  {#if shownLabel !== undefined}<span>{copied ? app.messages.app.copied : shownLabel}</span>{/if}
 </button>
 <span class="visually-hidden" role="status">{copied ? app.messages.app.copied : ''}</span>

@@ -7,7 +7,7 @@ import { TOO_DEEP } from './limits.ts'
 import { msgpackOutline } from './msgpack.ts'
 import { phpOutline } from './php.ts'
 import { pickleOutline } from './pickle.ts'
-import { plainFormatOf, plainView, wholeStretch } from './plain-view.ts'
+import { forClipboard, plainFormatOf, plainView, wholeStretch } from './plain-view.ts'
 import { compressionOf, serialisationOf } from './signatures.ts'
 import { typedJson } from './typed-value.ts'
 
@@ -22,7 +22,7 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
   const isCompression = choice === 'gzip' || choice === 'zstd'
   let bytes = value
   let isExpected = true
-  const inLayers = (shown: Shown): Shown => ({ ...shown, formats: [...layers, ...shown.formats], editable: layers.length === 0 ? shown.editable : undefined })
+  const inLayers = (shown: Shown): Shown => ({ ...shown, formats: [...layers, ...shown.formats], ...(layers.length > 0 && { editable: undefined, storedBase64: undefined }) })
   const plainly = (problem?: string): Shown => inLayers({ ...plainView(wholeStretch(bytes), plainFormatOf(wholeStretch(bytes)), part), problem })
   try {
     for (let layer = isCompression ? choice : compressionOf(bytes); layer !== undefined && layers.length < MOST_LAYERS; layer = compressionOf(bytes)) {
@@ -41,7 +41,7 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
 function decodedView(bytes: Buffer, format: Serialisation, part: number): Shown {
   const shown = plainView(wholeStretch(Buffer.from(OUTLINES[format](bytes))), 'text', part)
   const { editable, isTooLongToEdit } = plainView(wholeStretch(bytes), 'text', 0)
-  return { ...shown, formats: [format], isTooLongToEdit, editable: format === 'json' && editable !== undefined ? typedJson(editable) : undefined }
+  return { ...shown, formats: [format], isTooLongToEdit, storedBase64: format === 'json' ? forClipboard(bytes) : undefined, editable: format === 'json' && editable !== undefined ? typedJson(editable) : undefined }
 }
 
 function jsonOutline(bytes: Buffer): string {

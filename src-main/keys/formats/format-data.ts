@@ -29,6 +29,8 @@ export interface Shown {
   readonly partCount: number
   /** Only if all of the value is there, and saving this unchanged gives the same bytes. */
   readonly editable?: TypedValue | undefined
+  /** The stored bytes of a part of plain text, or of all of JSON. `text` may have indents, other line ends, and escapes for what can't be seen. */
+  readonly storedBase64?: string | undefined
   readonly isTooLongToEdit?: boolean | undefined
   /** Why the value is not shown in the format that was chosen or that it seems to have. */
   readonly problem?: string | undefined

@@ -13,6 +13,8 @@ export interface Stretch {
 }
 
 const LINE_BYTES = 16
+/** In Base64 it stays below the length at which texts for the page are cut. */
+const MOST_COPIED_BYTES = 512 * 1024
 /** A part ends after a whole character, which may take three more bytes. */
 export const STRETCH_BYTES = PART_BYTES.text + 4
 
@@ -50,10 +52,15 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
   if (format === 'text') {
     const typed = typedText(bytes)
     const text = typed?.text ?? bytes.toString('utf8')
-    return isWhole && fitsTextField(text) ? { ...shown, text, editable: typed } : { ...shown, text, isTooLongToEdit: true }
+    return { ...shown, text, storedBase64: forClipboard(bytes), ...(isWhole && fitsTextField(text) ? { editable: typed } : { isTooLongToEdit: true }) }
   }
   const text = inQuotes(bytes.toString('latin1'))
   return isWhole ? { ...shown, text, editable: { text, as: 'exact' } } : { ...shown, text, isTooLongToEdit: true }
+}
+
+/** @returns undefined if a clipboard can't hold these bytes as text, or they are too many to send along */
+export function forClipboard(bytes: Buffer): string | undefined {
+  return bytes.length <= MOST_COPIED_BYTES && isUtf8(bytes) ? bytes.toString('base64') : undefined
 }
 
 /** The first place from `at` on that is not inside a character of UTF-8. */

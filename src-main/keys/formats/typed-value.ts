@@ -7,8 +7,8 @@ import type { TypedValue } from './format-data.ts'
 import { indented, inOneLine, jsonProblem } from './json-layout.ts'
 import { EDITED } from './limits.ts'
 
-/** What a text field would change, or what is rewritten on the way to the page because it can't be seen. */
-const FRAGILE = /(?![\t\n])[\p{Cc}\p{Cf}\u2028\u2029\u2065\u{e0000}-\u{e007f}]/u
+/** What a text field would change, or what is rewritten on the way to the page because it can't be seen. Persian and emoji need the two joiners. */
+const FRAGILE = /(?![\t\n]|\u200c|\u200d)[\p{Cc}\p{Cf}\u2028\u2029\u2065\u{e0000}-\u{e007f}]/u
 const BOM = '\ufeff'
 
 export function fitsTextField(text: string): boolean {

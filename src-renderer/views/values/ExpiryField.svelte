@@ -3,8 +3,13 @@
   import { TIME_UNITS_MS } from '../../model/member-form.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  /** Without a time, it never expires. */
-  let { ttlMs = $bindable() }: { ttlMs: number | undefined } = $props()
+  interface Props {
+    /** Without a time, it never expires. The field shows it rounded. */
+    ttlMs: number | undefined
+    oninput?: () => void
+  }
+  // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
+  let { ttlMs = $bindable(), oninput }: Props = $props()
   const app = getApp()
   const words = $derived(app.messages.values)
   const UNITS = ['never', 's', 'min', 'h', 'd'] as const
@@ -19,7 +24,7 @@
   })
 </script>
 
-<div class="field" role="group" aria-label={words.expiresAfter}>
+<div class="field" role="group" aria-label={words.expiresAfter} {oninput}>
   <span>{words.expiresAfter}</span>
   <div class="form-row">
     {#if unit !== 'never'}<input class="input" name="count" type="number" min="1" max={LONGEST_MS / TIME_UNITS_MS[unit]} required aria-label={words.expiresAfter} bind:value={count} />{/if}

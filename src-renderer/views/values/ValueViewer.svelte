@@ -53,6 +53,10 @@
     part = Math.max(0, Math.min(Math.floor(wanted) || 0, (opened?.partCount ?? 1) - 1))
   }
 
+  function textOf(base64: string): string {
+    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)))
+  }
+
   function edit() {
     if (opened?.editable) open.draft = { place, version: opened.version, original: opened.editable, text: opened.editable.text }
   }
@@ -71,7 +75,11 @@
       {#each CHOICES as each (each)}<option value={each}>{words.formats[each]}</option>{/each}
     </select>
     <span class="rest value-faint truncate">{latest.isLoading ? words.loading : formatBytes(opened.sizeBytes)}</span>
-    <CopyButton text={() => opened.text} label={opened.partCount > 1 ? words.copyPart : words.copyValue} />
+    {#if opened.storedBase64 === undefined || opened.formats[0] === 'json'}<CopyButton text={() => opened.text} label={opened.partCount > 1 ? words.copyPart : words.copyValue} />{/if}
+    {#if opened.storedBase64 !== undefined}
+      {@const { storedBase64, formats: [shownAs], partCount } = opened}
+      <CopyButton text={() => textOf(storedBase64)} label={shownAs === 'text' && partCount > 1 ? words.copyPart : words.copyStored} shownLabel={shownAs === 'json' ? words.stored : undefined} />
+    {/if}
     <button type="button" class="icon-button" aria-label={words.saveFile} title={opened.canBeSaved ? words.saveFile : words.tooLongToSave} disabled={!opened.canBeSaved || app.values.download.progress !== undefined} data-testid="value-download" onclick={() => app.values.download.start({ ...open.address, place }, opened.sizeBytes)}><Icon name="disk" size={14} /></button>
     {#if place.type !== 'stream'}<button type="button" class="button" disabled={whyNotEditable !== undefined} title={whyNotEditable} data-testid="value-edit" onclick={edit} bind:this={editButton}>{words.edit}</button>{/if}
   </div>
