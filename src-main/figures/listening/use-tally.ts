@@ -9,6 +9,7 @@ import { NameTally } from '../../keys/sizes/name-tally.ts'
 import { TopList } from '../../keys/sizes/top-list.ts'
 import type { MonitorNews } from './listening-data.ts'
 import { monitoredCommand, type RawLine } from './monitor-line.ts'
+import { usedKeyPositions } from './used-keys.ts'
 
 const LISTED = 20
 const MOST_COMMANDS = 1000
@@ -80,6 +81,6 @@ export class UseTally {
     ofNode.node = raw.node
     this.#nodes.set(raw.node.nodeId, ofNode)
     const wholeCount = args.length - (raw.sizeBytes > raw.start.length ? 1 : 0)
-    for (const at of this.table?.keyPositionsOf(args) ?? []) if (at < wholeCount) ofNode.keys.add(args[at]!.slice(0, MOST_NAME_BYTES + 1), 0)
+    for (const at of this.table === undefined ? [] : usedKeyPositions(this.table, args)) if (at < wholeCount) ofNode.keys.add(args[at]!.slice(0, MOST_NAME_BYTES + 1), 0)
   }
 }

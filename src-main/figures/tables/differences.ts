@@ -41,7 +41,8 @@ export async function differencesIn({ answers, ...report }: NodeReport<NodeSetup
   }
   let groupCount = 0
   const rows = NATURES.flatMap((nature) => found.filter((each) => each.nature === nature)).filter(({ groups }) => (groupCount += groups.length) <= MOST_GROUPS)
-  return { ...report, nodes: answers.map(({ node }) => node), rows, totalCount: found.length, comparedCount }
+  const toldCounts = Object.fromEntries(AREAS.map((area) => [area, answers.filter(({ value }) => value[area] !== undefined).length])) as Differences['toldCounts']
+  return { ...report, toldCounts, nodes: answers.map(({ node }) => node), rows, totalCount: found.length, comparedCount }
 }
 
 function differenceOf(area: DifferenceArea, name: Bytes, told: readonly Told[]): Difference | undefined {

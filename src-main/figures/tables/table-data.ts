@@ -112,4 +112,6 @@ export interface Differences extends Rows<Difference> {
   readonly silences: readonly Silence[]
   /** How many things at least two nodes were compared in. */
   readonly comparedCount: number
+  /** How many nodes have told each area. With fewer than two, it was not compared. */
+  readonly toldCounts: Readonly<Record<DifferenceArea, number>>
 }

@@ -54,6 +54,7 @@
       <!-- The table is built a task after the charts, for both at once take a slow machine a tenth of a second. -->
       {#await nextTask() then}<ValuesTable {charts} />{/await}
       <Remark text={text.cost(Math.round(charts.seen.everyMs / 1000))} />
+      <Remark text={text.ownHitsWhy} />
       {#if sharesProcess}<Remark text={text.shared} />{/if}
     </div>
   {:else if !charts.failure}

@@ -2,7 +2,6 @@
   import type { Difference, Differences } from '../../../src-main/contract/figures.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import type { Column } from '../../model/figure-table.ts'
-  import { formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { cutText } from './columns.ts'
   import Remark from './Remark.svelte'
@@ -20,6 +19,8 @@
   const { connection }: { connection: ConnectionInfo } = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.differences)
+  /** Passwords come with the users. */
+  const AREAS = ['version', 'config', 'user', 'function', 'module'] as const
   let showsExpected = $state(false)
   const columns = $derived<Column<Row>[]>([
     { id: 'area', title: text.area, kind: 'words', of: ({ difference }) => text.areas[difference.area], isOfGroup: true },
@@ -35,11 +36,21 @@
     }))
   }
 
+  function summaryOf({ toldCounts, nodeCount }: Differences): string {
+    const compared = AREAS.filter((area) => toldCounts[area] >= 2)
+    const missed = AREAS.filter((area) => toldCounts[area] < 2)
+    return [
+      text.compared(compared.map((area) => (toldCounts[area] < nodeCount ? text.onSome(text.allOf[area], toldCounts[area], nodeCount) : text.allOf[area]))),
+      ...(missed.length > 0 ? [text.notCompared(missed.map((area) => text.allOf[area]))] : []),
+      ...(compared.includes('config') ? [text.expected] : []),
+    ].join(' ')
+  }
+
   const read = (found: Differences) => ({
     nodes: found.nodes,
     rows: found.rows.filter(({ nature }) => showsExpected || nature === 'differs').flatMap((difference) => rowsOf(difference, found.nodes)),
     cut: cutText([found], text.cut),
-    empty: found.comparedCount === 0 ? text.alone : found.rows.length > 0 ? text.emptyExpected : text.empty,
+    empty: found.comparedCount === 0 ? text.alone : AREAS.some((area) => found.toldCounts[area] < found.nodeCount) ? text.emptyInPart : found.rows.length > 0 ? text.emptyExpected : text.empty,
   })
 </script>
 
@@ -48,7 +59,7 @@
     {@const expectedCount = rows.filter(({ nature }) => nature !== 'differs').length}
     {#if expectedCount > 0}<label class="check"><input type="checkbox" data-testid="figures-expected" bind:checked={showsExpected} />{text.showExpected(expectedCount)}</label>{/if}
   {/snippet}
-  {#snippet remarks({ comparedCount })}
-    {#if comparedCount > 0}<Remark text={text.compared(formatCount(comparedCount))} />{/if}
+  {#snippet remarks(found)}
+    {#if found.comparedCount > 0}<Remark text={summaryOf(found)} testId="figures-compared" />{/if}
   {/snippet}
 </ReportPage>
