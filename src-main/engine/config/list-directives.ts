@@ -108,7 +108,8 @@ export const latencyPercentilesDirective: Directive = {
     if (words.length === 1 && words[0] === '') return ''
     return words.map(percentile).join(' ')
   },
-  rewrite: (value) => [{ line: `latency-tracking-info-percentiles ${value || '""'}`, isForced: true }],
+  // Redis 7.0 writes the default too, and then no older server starts with the file.
+  rewrite: (value) => rewriteOneLine('latency-tracking-info-percentiles', value, value || '""', DEFAULT_PERCENTILES),
 }
 
 function percentile(word: Bytes): string {
