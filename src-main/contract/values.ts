@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { EditOutcome, GroupDetail, KeyHead, MemberPage, OpenedValue, StreamGroups, ValuePiece } from '../keys/values/value-data.ts'
-import { id, key, scanSpeed } from './fields.ts'
+import { id, key, keyspace, scanSpeed } from './fields.ts'
 
 /* Reading and editing the value of one key. */
 
@@ -14,7 +14,7 @@ const name = v.pipe(v.string(), v.maxLength(4 * 65536 + 2))
 const short = v.pipe(v.string(), v.maxLength(400))
 const entryId = v.pipe(v.string(), v.regex(/^\d{1,20}-\d{1,20}$/))
 const cursor = v.optional(v.pipe(v.string(), v.regex(/^\d{1,20}(-\d{1,20})?$/)))
-const ofKey = { connectionId: id, key }
+const ofKey = { connectionId: id, keyspace, key }
 
 const place = v.variant('type', [
   v.object({ type: v.literal('string') }),

@@ -36,7 +36,7 @@ export const valuesEn = {
     renameLeadInCluster: 'A key that already has the new name is never overwritten. If the name is in another slot, the key is copied there first.',
     deleteKey: 'Delete the key',
     deleteTitle: 'Delete this key?',
-    deleteLead: (connection: string) => `It is deleted from ${connection} with all that it holds. This can’t be undone.`,
+    deleteLead: 'It is deleted with all that it holds. This can’t be undone.',
     delete: 'Delete',
     newKey: 'New key',
     newKeyLead: 'A key that already has this name is never overwritten.',

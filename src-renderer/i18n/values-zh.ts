@@ -38,7 +38,7 @@ export const valuesZh: typeof valuesEn = {
     renameLeadInCluster: '不会覆盖已有的同名键。如果新键名属于另一个槽，会先把键复制过去。',
     deleteKey: '删除键',
     deleteTitle: '删除这个键？',
-    deleteLead: (connection) => `将从 ${connection} 中删除它及其全部内容。此操作无法撤销。`,
+    deleteLead: '它及其全部内容都会被删除。此操作无法撤销。',
     delete: '删除',
     newKey: '新建键',
     newKeyLead: '不会覆盖已有的同名键。',

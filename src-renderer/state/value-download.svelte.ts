@@ -1,4 +1,5 @@
 import type { Place, ValuePiece } from '../../src-main/contract/values.ts'
+import type { KeyspaceAddress } from './connections.svelte.ts'
 import type { Surroundings } from './surroundings.ts'
 
 interface Progress {
@@ -19,7 +20,7 @@ export class ValueDownload {
     this.#around = around
   }
 
-  async start(from: { readonly connectionId: string; readonly key: string; readonly place: Place }, sizeBytes: number): Promise<void> {
+  async start(from: KeyspaceAddress & { readonly key: string; readonly place: Place }, sizeBytes: number): Promise<void> {
     const run = ++this.#run
     const { bridge, language, notices } = this.#around
     const pieces: Blob[] = []

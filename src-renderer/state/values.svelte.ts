@@ -1,10 +1,10 @@
 import { SvelteMap } from 'svelte/reactivity'
 import type { Edit, EditOutcome, Place, TypedValue } from '../../src-main/contract/values.ts'
+import { type KeyspaceAddress, keyspaceId } from './connections.svelte.ts'
 import type { Surroundings } from './surroundings.ts'
 import { ValueDownload } from './value-download.svelte.ts'
 
-export interface KeyAddress {
-  readonly connectionId: string
+export interface KeyAddress extends KeyspaceAddress {
   readonly key: string
 }
 
@@ -54,6 +54,6 @@ export class Values {
   }
 }
 
-function nameOf({ connectionId, key }: KeyAddress): string {
-  return `${connectionId} ${key}`
+function nameOf(address: KeyAddress): string {
+  return `${keyspaceId(address)} ${address.key}`
 }

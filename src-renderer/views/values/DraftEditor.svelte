@@ -4,6 +4,7 @@
   import { getApp } from '../../state/app.svelte.ts'
   import type { OpenKey } from '../../state/open-key.svelte.ts'
   import type { EditResult } from '../../state/values.svelte.ts'
+  import WritesTo from '../keys/WritesTo.svelte'
   import LongText from './LongText.svelte'
 
   interface Props {
@@ -56,6 +57,7 @@
     <button type="button" class="button" data-testid="value-discard" onclick={() => (open.draft = undefined)}>{words.discard}</button>
     <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={saveOnClick}>{rival ? words.replace : words.save}</button>
   </div>
+  <WritesTo key={open.address.key} />
   {#if problem}<p class="value-note bad" role="alert" data-testid="value-edit-problem">{problem}</p>{/if}
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
   <textarea class="input mono" aria-label={words.value} spellcheck="false" readonly={isBusy} data-testid="value-draft" value={draft.text} oninput={(event) => (open.draft = { ...draft, text: event.currentTarget.value })} onkeydown={saveOnEnter} {@attach (area) => { area.setSelectionRange(0, 0); if (document.activeElement === document.body) area.focus() }}></textarea>

@@ -3,6 +3,7 @@
   import Dialog from '../../components/Dialog.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import type { EditResult } from '../../state/values.svelte.ts'
+  import WritesTo from '../keys/WritesTo.svelte'
 
   interface Props {
     title: string
@@ -38,6 +39,7 @@
 <Dialog {title} {lead} {onclose} testId="value-dialog">
   <form class="form-stack" onsubmit={submit} bind:this={form}>
     {@render children()}
+    <WritesTo />
     {#if problem}<p class="problem" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>

@@ -3,6 +3,7 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import { emptyMemberForm, KEY_TYPES, memberOf } from '../../model/member-form.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import { getKeyspace } from '../keys/keyspace-context.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryField from './ExpiryField.svelte'
   import MemberFields from './MemberFields.svelte'
@@ -10,6 +11,7 @@
 
   const { connection, prefix, oncreated, onclose }: { connection: ConnectionInfo; prefix: string; oncreated: (name: string) => void; onclose: () => void } = $props()
   const app = getApp()
+  const address = getKeyspace()
   const words = $derived(app.messages.values)
   let name = $state(untrack(() => prefix))
   let type = $state<(typeof KEY_TYPES)[number]>('string')
@@ -18,7 +20,7 @@
 
   async function create() {
     const key = name
-    const result = await app.values.edit({ connectionId: connection.connectionId, key }, { kind: 'create', member: memberOf(type, form), ttlMs })
+    const result = await app.values.edit({ ...address, key }, { kind: 'create', member: memberOf(type, form), ttlMs })
     if (result.outcome === 'done') oncreated(key)
     return result
   }

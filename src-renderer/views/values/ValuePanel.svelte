@@ -8,6 +8,7 @@
   import { formatBytes } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { OpenKey } from '../../state/open-key.svelte.ts'
+  import { getKeyspace } from '../keys/keyspace-context.ts'
   import Collection from './Collection.svelte'
   import DraftEditor from './DraftEditor.svelte'
   import KeyHeadBar from './KeyHeadBar.svelte'
@@ -23,9 +24,10 @@
   }
   const { connection, name, onchanged, onrenamed, ongone }: Props = $props()
   const app = getApp()
+  const address = getKeyspace()
   const words = $derived(app.messages.values)
   const { download } = app.values
-  const open = untrack(() => new OpenKey(app.values, { connectionId: connection.connectionId, key: name }, edited))
+  const open = untrack(() => new OpenKey(app.values, { ...address, key: name }, edited))
   const head = $derived(open.head.value)
   const type = $derived(KEY_TYPES.find((each) => each === head?.type))
   /** The key has gone, or has got another type, while it was edited. */
