@@ -1,10 +1,10 @@
 import * as v from 'valibot'
-import type { BulkPreview, JobReport, Problem } from '../keys/bulk/bulk-data.ts'
+import type { BulkPreview, JobReport, NodeMemory, Problem } from '../keys/bulk/bulk-data.ts'
 import { id, key, keyFilter as filter, scanSpeed as speed } from './fields.ts'
 
 /* Work on many keys: delete, expire, copy, export and import. */
 
-export type { BulkOrder, BulkPreview, ExportFormat, JobReport, NodeTally, Outcome, Problem } from '../keys/bulk/bulk-data.ts'
+export type { BulkOrder, BulkPreview, ExportFormat, JobReport, NodeMemory, NodeTally, Outcome, Problem, Remark } from '../keys/bulk/bulk-data.ts'
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(4096))
@@ -14,7 +14,7 @@ const order = v.variant('kind', [
   v.object({ kind: v.literal('expire'), filter, seconds: v.optional(v.pipe(whole, v.minValue(1), v.maxValue(1e11))) }),
   v.object({ kind: v.literal('copy'), filter, targetId: id, oldPrefix: key, newPrefix: key, replaces: v.boolean() }),
   v.object({ kind: v.literal('export'), filter, format: v.picklist(['jsonl', 'csv']), path: name }),
-  v.object({ kind: v.literal('import'), fileName: name, replaces: v.boolean() }),
+  v.object({ kind: v.literal('import'), fileName: name, replaces: v.boolean(), restartsExpiries: v.optional(v.boolean()) }),
 ])
 
 export const bulkSchemas = {
@@ -34,6 +34,8 @@ export const bulkSchemas = {
   'bulk.problems': v.object({ jobId: id }),
   /** A part of the report as CSV. Begin with 0, and go on with `next`. */
   'bulk.report': v.object({ jobId: id, from: whole }),
+  /** How much each primary can still take, and what it does when it is full. */
+  'bulk.memory': v.object({ connectionId: id }),
 } as const
 
 export const bulkTimeLimitsS = {} as const
@@ -49,6 +51,10 @@ export interface BulkAnswers {
   'bulk.jobs': readonly JobReport[]
   'bulk.problems': readonly Problem[]
   'bulk.report': { readonly text: string; readonly next: number | undefined }
+}
+
+export interface BulkMemoryAnswers {
+  'bulk.memory': readonly NodeMemory[]
 }
 
 export interface BulkEvents {

@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
 import { appSchemas, type AppAnswers, type AppEvents } from './app.ts'
-import { bulkSchemas, type BulkAnswers, type BulkEvents } from './bulk.ts'
+import { bulkSchemas, type BulkAnswers, type BulkEvents, type BulkMemoryAnswers } from './bulk.ts'
 import { clientRedirectSchemas, type ClientRedirectAnswers, type ClientRedirectEvents } from './client-redirects.ts'
 import { connectionSchemas, type ConnectionAnswers, type ConnectionEvents } from './connections.ts'
 import { deploySchemas, type DeployAnswers } from './deploy.ts'
@@ -57,7 +57,7 @@ export const callSchemas = {
 
 /** Answer types by call name. */
 export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, ReviewAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers,
-  KeyAnswers, ValueAnswers, BulkAnswers, SizeAnswers, FigureAnswers, ListeningAnswers, TourAnswers {}
+  KeyAnswers, ValueAnswers, BulkAnswers, BulkMemoryAnswers, SizeAnswers, FigureAnswers, ListeningAnswers, TourAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
 export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents,

@@ -9,6 +9,7 @@ import type { KeySet } from '../partition/key-set.ts'
 import { appDataFolder } from '../sandbox/app-data.ts'
 import { appCalls } from './app.ts'
 import { bulkCalls, BulkJobs } from './bulk.ts'
+import { bulkMemoryCalls } from './bulk-memory.ts'
 import type { CallTable } from './call-table.ts'
 import { changeCalls, Changes } from './changes.ts'
 import { clientRedirectCalls, ClientRedirects } from './client-redirects.ts'
@@ -123,7 +124,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
 }
 
 function dataCalls(grounds: Grounds, bulk: BulkJobs) {
-  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(bulk), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds), ...tourCalls(grounds) }
+  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(bulk), ...bulkMemoryCalls(grounds), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds), ...tourCalls(grounds) }
 }
 
 async function closeAll({ connections, sandboxes, terminals, changes, bulk }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {

@@ -10,7 +10,8 @@ export type BulkOrder =
   | { readonly kind: 'expire'; readonly filter: KeyFilter; readonly seconds?: number | undefined }
   | { readonly kind: 'copy'; readonly filter: KeyFilter; readonly targetId: string; readonly oldPrefix: string; readonly newPrefix: string; readonly replaces: boolean }
   | { readonly kind: 'export'; readonly filter: KeyFilter; readonly format: ExportFormat; readonly path: string }
-  | { readonly kind: 'import'; readonly fileName: string; readonly replaces: boolean }
+  /** `restartsExpiries`: each key gets the time that it had left at the export, instead of the time of expiry that is in the file. */
+  | { readonly kind: 'import'; readonly fileName: string; readonly replaces: boolean; readonly restartsExpiries?: boolean | undefined }
 
 /** `gone`: the key had expired or was deleted before its turn. `unknown`: the command was sent but not answered. */
 export type Outcome = 'done' | 'gone' | 'skipped' | 'failed' | 'unknown'
@@ -40,6 +41,8 @@ export interface Remark {
   readonly text: string
   readonly node?: NodeLabel | undefined
   readonly detail?: string | undefined
+  /** The first keys that it is about, as `exactText` writes them. */
+  readonly keys?: readonly string[] | undefined
   /** Whether the job is incomplete because of it. */
   readonly isGap: boolean
 }
@@ -87,4 +90,26 @@ export interface FilePreview {
   readonly flaw: string | undefined
   /** Why the file can't be imported at all. */
   readonly refusal: string | undefined
+  /** Undefined for JSON Lines. */
+  readonly columns: TableColumns | undefined
+  /** When the export was made, if the file says so. */
+  readonly madeAtMs: number | undefined
+  /** Keys that expire or have fields that do, and the keys whose time has passed. */
+  readonly expiringCount: number
+  readonly expiredCount: number
+  /** What may surprise the user, such as keys that come twice. */
+  readonly remarks: readonly Remark[]
+}
+
+/** By their names in the header. One without a name is `#` and its number. */
+export interface TableColumns {
+  readonly used: readonly string[]
+  readonly ignored: readonly string[]
+}
+
+/** How much a primary can still take. */
+export interface NodeMemory {
+  readonly node: NodeLabel
+  /** Undefined if the node doesn't say. `freeBytes` is undefined where there is no limit. */
+  readonly memory: { readonly freeBytes: number | undefined; readonly policy: string } | undefined
 }

@@ -4,9 +4,10 @@ import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
-import { FOREIGN_DUMP, KeyWriter } from './key-writer.ts'
+import { FOREIGN_DUMP, type KeyWriter, type WriteResult } from './key-writer.ts'
 import type { Piece } from './piece.ts'
 import type { Result } from './trouble.ts'
+import { withCheckedWrites, type WriteCheck } from './write-check.ts'
 
 type CopyOrder = Extract<BulkOrder, { kind: 'copy' }>
 
@@ -14,54 +15,76 @@ const NO_DUMPS = /^(?:NOPERM|ERR unknown command).*\b(dump|restore)\b/i
 
 /** @param isSamePlace whether the copies go to the servers that are scanned */
 export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean): Promise<void> {
-  const copy = new Copy(job, order, isSamePlace)
-  job.remarkOnMoves(await job.scan(order.filter, (keys, node) => copy.take(keys, node)))
-  await job.remarkOnShakenNodes()
+  await withCheckedWrites(job, order.replaces, async (writer, check) => {
+    const reader = new KeyReader(job.reader)
+    const copy = new Copy(job, order, isSamePlace, { reader, writer, check })
+    job.remarkOnMoves(await job.scan(order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close()))
+    copy.finish()
+  })
 }
 
 class Copy {
   readonly #job: Job
   readonly #reader: KeyReader
   readonly #writer: KeyWriter
+  readonly #check: WriteCheck
   readonly #oldPrefix: Bytes
   readonly #newPrefix: Bytes
   readonly #isSamePlace: boolean
+  /** Keys that may be copies of keys that are still being worked on. */
+  readonly #doubtful: (readonly [Bytes, NodeLabel])[] = []
   #usesDumps = true
 
-  constructor(job: Job, { oldPrefix, newPrefix, replaces }: CopyOrder, isSamePlace: boolean) {
+  constructor(job: Job, { oldPrefix, newPrefix }: CopyOrder, isSamePlace: boolean, { reader, writer, check }: { reader: KeyReader; writer: KeyWriter; check: WriteCheck }) {
     this.#job = job
-    this.#reader = new KeyReader(job.reader)
-    this.#writer = new KeyWriter(job.writer, replaces)
+    this.#reader = reader
+    this.#writer = writer
+    this.#check = check
     this.#oldPrefix = bytesFromExact(oldPrefix)
     this.#newPrefix = bytesFromExact(newPrefix)
     this.#isSamePlace = isSamePlace
   }
 
   async take(found: readonly Bytes[], node: NodeLabel): Promise<void> {
-    const { ledger } = this.#job
     const keys = found.filter((key) => {
-      const reason = this.#whyNot(key)
-      if ((reason !== undefined && this.#isOwnWork(key)) || this.#writer.isOwnDraft(key) || !ledger.take(key)) return false
-      if (reason !== undefined) ledger.record(key, node, { outcome: 'skipped', reason })
-      return reason === undefined
+      if (this.#writer.isOwnDraft(key)) return false
+      if (this.#whyNot(key) === undefined) return this.#job.ledger.take(key)
+      this.#leaveOut(key, node)
+      return false
     })
     const refused: Bytes[] = []
     const asDump = this.#usesDumps
-    const record = (key: Bytes, result: Result): void => ledger.record(key, node, result)
-    await this.#reader.read(keys, this.#sink((key, result) => (asDump && refusesDumps(result) ? void refused.push(key) : record(key, result))), asDump)
-    if (refused.length === 0) return
-    this.#usesDumps = false
-    this.#job.remark({ text: 'DUMP and RESTORE don’t work between these servers, so values were copied element by element.', isGap: false })
-    await this.#reader.read(refused, this.#sink(record))
+    const record = (key: Bytes, result: WriteResult): void => this.#check.record({ key, node }, result)
+    await this.#reader.read(keys, this.#sink((key, result) => (asDump && refusesDumps(result) ? void refused.push(key) : record(key, result))), { asDump, foundAt: node })
+    if (refused.length > 0) {
+      this.#usesDumps = false
+      this.#job.remark({ text: 'DUMP and RESTORE don’t work between these servers, so values were copied element by element.', isGap: false })
+      await this.#reader.read(refused, this.#sink(record))
+    }
+    await this.#check.readBackIfFull()
   }
 
-  #sink(record: (key: Bytes, result: Result) => void): KeySink {
+  finish(): void {
+    for (const [key, node] of this.#doubtful.splice(0)) this.#leaveOut(key, node)
+  }
+
+  /** A copy that this job has just made is not worth a line in the report. */
+  #leaveOut(key: Bytes, node: NodeLabel): void {
+    const { ledger, findings } = this.#job
+    const original = this.#isSamePlace && key.startsWith(this.#newPrefix) ? ledger.stateOf(this.#oldPrefix + key.slice(this.#newPrefix.length)) : undefined
+    if (original === 'taken') return void this.#doubtful.push([key, node])
+    if (original === 'done' || original === 'unknown' || !ledger.take(key)) return
+    ledger.record(key, node, { outcome: 'skipped', reason: this.#whyNot(key) })
+    findings.add('unfitNames', key)
+  }
+
+  #sink(record: (key: Bytes, result: WriteResult) => void): KeySink {
     const renamed = (piece: Piece): Piece => ({ ...piece, key: this.#newName(piece.key) })
     return {
       miss: record,
       takeWhole: async (pieces) => (await this.#writer.writeWhole(pieces.map(renamed))).forEach((result, index) => record(pieces[index]!.key, result)),
       takeLarge: async ({ key }, pieces) => {
-        const arrival = this.#writer.begin(this.#newName(key))
+        const arrival = this.#writer.begin()
         try {
           for await (const piece of pieces) {
             const result = await arrival.add(renamed(piece))
@@ -85,11 +108,6 @@ class Copy {
     if (!this.#isSamePlace) return undefined
     if (this.#newPrefix.startsWith(this.#oldPrefix)) return key.startsWith(this.#newPrefix) ? 'its name has the new prefix already' : undefined
     return this.#newName(key).startsWith(this.#oldPrefix) ? 'its copy would have the old prefix too' : undefined
-  }
-
-  /** A copy that this job has just made is not worth a line in the report. */
-  #isOwnWork(key: Bytes): boolean {
-    return this.#isSamePlace && key.startsWith(this.#newPrefix) && this.#job.ledger.has(this.#oldPrefix + key.slice(this.#newPrefix.length))
   }
 }
 

@@ -8,15 +8,22 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
-import { PASSING, type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+import { type KeyCommand, PASSING, type Routed, sendRouted } from '../../explorer/reach/routed.ts'
 import type { Result } from './trouble.ts'
 
 export type Command = readonly Bytes[]
 
+/** Stands for the milliseconds that are left when the command is sent, so that a wait or a second try doesn't put off an expiry. */
+export interface TimeLeft {
+  readonly untilMs: number
+}
+
+export type TimedCommand = readonly (Bytes | TimeLeft)[]
+
 /** Commands for one slot, which are sent again together if the node is in passing trouble. */
 export interface Errand {
   readonly key: Bytes
-  readonly commands: readonly Command[]
+  readonly commands: readonly TimedCommand[]
   /** For commands that would do harm if they ran twice. */
   readonly isOnce?: boolean
 }
@@ -29,6 +36,9 @@ export interface Delivery {
   readonly loss: string | undefined
   readonly at: NodeAddress | undefined
   readonly isAsked: boolean
+  /** The node ran the last try between these times. */
+  readonly sentAtMs: number
+  readonly answeredAtMs: number
 }
 
 /** A failover takes less with the usual node timeout. Without replicas there is none to wait for. */
@@ -73,11 +83,12 @@ export class Courier {
     const deliveries: Delivery[] = []
     let open = errands.map((_, index) => index)
     while (open.length > 0) {
-      const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((args) => ({ key: errands[index]!.key, args }))), { speed: this.speed })
+      const sentAtMs = Date.now()
+      const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((words) => keyCommand(errands[index]!.key, words))), { speed: this.speed })
       let next = 0
       const troubled = open.filter((index) => {
         const own = routed.slice(next, (next += errands[index]!.commands.length))
-        deliveries[index] = deliveryOf(own, deliveries[index])
+        deliveries[index] = deliveryOf(own, deliveries[index], sentAtMs)
         return own.some(mayPass) && errands[index]!.isOnce !== true
       })
       const shardOf = (index: number): string | undefined => this.labelOf(deliveries[index]!.at)?.shard
@@ -88,6 +99,10 @@ export class Courier {
       await sleep(RETRY_MS)
     }
     return deliveries
+  }
+
+  get answeredNodes(): NodeLabel[] {
+    return [...this.#answered.values()].map(({ node }) => node)
   }
 
   /** The nodes that have answered and then failed or lost their role. What they confirmed may be lost. */
@@ -112,18 +127,28 @@ export class Courier {
   }
 }
 
+function keyCommand(key: Bytes, words: TimedCommand): KeyCommand {
+  if (words.every((word) => typeof word === 'string')) return { key, args: words }
+  return {
+    key,
+    get args() {
+      return words.map((word) => (typeof word === 'string' ? word : String(Math.max(1, word.untilMs - Date.now()))))
+    },
+  }
+}
+
 function mayPass({ fate, reply }: Routed): boolean {
   return fate !== 'answered' || (reply.type === 'error' && PASSING.test(reply.message))
 }
 
-function deliveryOf(own: readonly Routed[], before: Delivery | undefined): Delivery {
+function deliveryOf(own: readonly Routed[], before: Delivery | undefined, sentAtMs: number): Delivery {
   const { reply, at, isAsked } = own.find((each) => each.reply.type === 'error') ?? own.at(-1)!
   const lost = own.find(({ fate }) => fate === 'lost')?.reply
   const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost.message) : undefined)
-  return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, loss, at, isAsked }
+  return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, loss, at, isAsked, sentAtMs, answeredAtMs: Date.now() }
 }
 
-async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {
+export async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {
   try {
     return await step
   } catch (error) {

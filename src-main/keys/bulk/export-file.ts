@@ -48,6 +48,15 @@ export class ExportFile {
     this.path = this.#finalPath
   }
 
+  /** What is on the disk. @param onRead gets the share that was read, from 0 to 1 @throws BulkRefusal */
+  async *chunks(onRead: (share: number) => void): AsyncGenerator<Buffer> {
+    const stream = (await onDisk(this.path, open(this.path))).createReadStream()
+    for await (const chunk of stream) {
+      onRead(stream.bytesRead / this.sizeBytes)
+      yield chunk as Buffer
+    }
+  }
+
   close(): Promise<void> {
     return this.#handle.close()
   }

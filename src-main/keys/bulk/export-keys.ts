@@ -5,17 +5,16 @@ import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../explorer/csv-text.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import type { ExportFile } from './export-file.ts'
+import { CSV_COLUMNS, CSV_NOTES, FORMAT_NAME, FORMAT_VERSION } from './file-item.ts'
+import { unreadParts } from './findings.ts'
 import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
 import { type Piece, PIECE_BYTES } from './piece.ts'
 import { jsonOfValue, jsonText, lineOfPiece } from './piece-json.ts'
+import { itemsOfFile } from './read-file.ts'
 import type { Sighting } from './read-in-pieces.ts'
 import { KeyTrouble } from './trouble.ts'
 
-export const FORMAT_NAME = 'slotscope-keys'
-export const FORMAT_VERSION = 1
-export const CSV_COLUMNS = ['key', 'type', 'ttl', 'value', 'slot', 'node', 'note'] as const
-export const CSV_NOTES = { tooLarge: 'Too large for a cell', incomplete: 'This export is incomplete' } as const
 /** Excel cuts a cell after 32,767 characters. */
 const MOST_CELL_CHARS = 32_767
 const TOO_LARGE = 'its value is too large for a cell of a spreadsheet (JSON Lines has no such limit)'
@@ -26,17 +25,34 @@ export async function exportKeys(job: Job, { filter, format }: Extract<BulkOrder
   const sinkAt = (node: NodeLabel): KeySink => (format === 'csv' ? tableSink : linesSink)(job, file, node)
   try {
     await file.write([format === 'csv' ? BYTE_ORDER_MARK + csvLine(CSV_COLUMNS) : `${jsonText({ format: FORMAT_NAME, version: FORMAT_VERSION, madeAt: new Date().toISOString(), filter })}\n`])
-    job.remarkOnMoves(await job.scan(filter, (keys, node) => reader.read(keys.filter((key) => ledger.take(key)), sinkAt(node))))
+    job.remarkOnMoves(await job.scan(filter, (keys, node) => reader.read(keys.filter((key) => ledger.take(key)), sinkAt(node), { foundAt: node })))
     if (format === 'jsonl') await file.write([`${jsonText({ end: true, keyCount: ledger.total.done, isComplete: job.isFlawless })}\n`])
     else if (!job.isFlawless) await file.write([csvLine(CSV_COLUMNS.map((column) => (column === 'note' ? CSV_NOTES.incomplete : undefined)))])
     await file.finish()
   } finally {
+    reader.close()
     await file.close()
     job.saved = { path: file.path, sizeBytes: file.sizeBytes }
   }
+  await readBack(job, file)
 }
 
-function linesSink({ ledger }: Job, file: ExportFile, node: NodeLabel): KeySink {
+/** Reads the file as an import would. */
+async function readBack(job: Job, file: ExportFile): Promise<void> {
+  let missingCount = job.ledger.total.done
+  for await (const items of itemsOfFile(file.chunks((share) => (job.checkedShare = share)))) {
+    if (job.isHalted()) return
+    missingCount -= items.filter((item) => 'piece' in item && !item.piece.hasMore).length
+  }
+  if (missingCount > 0) job.findings.add('unreadable', undefined, missingCount)
+}
+
+function noteLosses({ findings }: Job, { key, value }: Piece): void {
+  for (const [finding, count] of unreadParts(value)) findings.add(finding, key, count)
+}
+
+function linesSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
+  const { ledger } = job
   const save = async (keys: readonly Bytes[], texts: AsyncIterable<string> | Iterable<string>): Promise<void> => {
     await file.write(texts)
     for (const key of keys) ledger.record(key, node, { outcome: 'done' })
@@ -55,22 +71,27 @@ function linesSink({ ledger }: Job, file: ExportFile, node: NodeLabel): KeySink 
       })
       return save(lines.map(({ key }) => key), [lines.map(({ text }) => text).join('')])
     },
-    takeLarge: ({ key }, pieces) => save([key], linesOf(pieces)),
+    takeLarge: ({ key }, pieces) => save([key], linesOf(job, pieces)),
   }
 }
 
-async function* linesOf(pieces: AsyncIterable<Piece>): AsyncGenerator<string> {
-  for await (const piece of pieces) yield lineOfPiece(piece)
+async function* linesOf(job: Job, pieces: AsyncIterable<Piece>): AsyncGenerator<string> {
+  for await (const piece of pieces) {
+    yield lineOfPiece(piece)
+    noteLosses(job, piece)
+  }
 }
 
 /** A key whose value doesn't fit still gets its row, with a note, and counts as failed. */
-function tableSink({ ledger, options }: Job, file: ExportFile, node: NodeLabel): KeySink {
+function tableSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
+  const { ledger, options } = job
   const save = async (keys: readonly (Piece | Sighting)[]): Promise<void> => {
     const rows = keys.map((each) => ({ ...each, cell: 'value' in each ? cellOf(each) : undefined }))
     await file.write([rows.map(({ key, type, expiresAtMs, cell }) => {
       const ttlS = expiresAtMs === undefined ? undefined : Math.max(1, Math.ceil((expiresAtMs - Date.now()) / 1000))
       return csvLine([{ bytes: key }, { bytes: type }, ttlS, cell, options.source.topology.kind === 'cluster' ? keySlot(key) : undefined, formatAddress(node), cell === undefined ? CSV_NOTES.tooLarge : undefined])
     }).join('')])
+    for (const each of keys) if ('value' in each) noteLosses(job, each)
     for (const { key, cell } of rows) ledger.record(key, node, cell === undefined ? { outcome: 'failed', reason: TOO_LARGE } : { outcome: 'done' })
   }
   return {

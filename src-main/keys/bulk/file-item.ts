@@ -1,11 +1,22 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { TableColumns } from './bulk-data.ts'
 import type { Piece } from './piece.ts'
+
+export const FORMAT_NAME = 'slotscope-keys'
+export const FORMAT_VERSION = 1
+export const CSV_COLUMNS = ['key', 'type', 'ttl', 'value', 'slot', 'node', 'note'] as const
+export const CSV_NOTES = { tooLarge: 'Too large for a cell', incomplete: 'This export is incomplete' } as const
 
 /** What a line of a file turns out to be. A `flaw` shows that keys are missing in the file. */
 export type FileItem =
-  | { readonly line: number; readonly piece: Piece }
+  /** `hasQuotes`: its name or value would be another if the file were an export. */
+  | { readonly line: number; readonly piece: Piece; readonly hasQuotes?: boolean }
   | { readonly line: number; readonly bad: string; readonly key?: Bytes | undefined }
+  | { readonly line: number; readonly repeatsHeader: true }
   | { readonly flaw: string }
+  /** What the header says. */
+  | { readonly columns: TableColumns }
+  | { readonly madeAtMs: number }
 
 /** Reads one format. @throws BulkRefusal if the rest of the file can't be read */
 export interface ItemParser {

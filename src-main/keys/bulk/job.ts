@@ -6,6 +6,7 @@ import { KeyWalk, type KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
 import { Courier } from './courier.ts'
+import { Findings } from './findings.ts'
 import { Ledger } from './ledger.ts'
 import { BulkRefusal } from './trouble.ts'
 
@@ -28,11 +29,14 @@ export class Job {
   readonly jobId = randomUUID()
   readonly options: JobOptions
   readonly ledger = new Ledger()
+  readonly findings = new Findings()
   readonly reader: Courier
   readonly writer: Courier
   /** How much of its file an import has read. */
   fileShare = 0
   saved: JobReport['saved']
+  /** From 0 to 1, while what was written is read back. */
+  checkedShare: number | undefined
   readonly #startedAtMs = Date.now()
   #endedAtMs: number | undefined
   #remarks: Remark[] = []
@@ -54,16 +58,16 @@ export class Job {
   /** Whether nothing so far stands against calling the job complete. */
   get isFlawless(): boolean {
     const { failed, unknown } = this.ledger.total
-    return !this.#isStopped && failed + unknown === 0 && !this.#remarks.some(({ isGap }) => isGap)
+    return !this.#isStopped && failed + unknown === 0 && ![...this.#remarks, ...this.findings.remarks].some(({ isGap }) => isGap)
   }
 
   get report(): JobReport {
     const { jobId, ledger, saved, options: { connectionId, connectionName, order, targetName } } = this
     const walk = this.#walk?.progress ?? this.#lastWalk
-    const doneShare = walk === undefined ? this.fileShare : this.#doneShareOf(walk)
+    const doneShare = this.checkedShare ?? (walk === undefined ? this.fileShare : this.#doneShareOf(walk))
     return {
       jobId, connectionId, connectionName, order, targetName, state: this.#state, startedAtMs: this.#startedAtMs, endedAtMs: this.#endedAtMs, doneShare, total: ledger.total,
-      nodes: this.#nodes(walk), walk, remarks: this.#remarks, listedCount: ledger.listedCount, unlistedCount: ledger.unlistedCount, saved,
+      nodes: this.#nodes(walk), walk, remarks: [...this.#remarks, ...this.findings.remarks], listedCount: ledger.listedCount, unlistedCount: ledger.unlistedCount, saved,
     }
   }
 
@@ -75,7 +79,7 @@ export class Job {
       this.remark({ text: error instanceof BulkRefusal ? error.message : 'something went wrong inside Slotscope; see its log', isGap: true })
       if (!(error instanceof BulkRefusal)) throw error
     } finally {
-      if (this.ledger.hasForgotten) this.remark({ text: 'There were too many keys to remember them all, so a key that the scan gave twice may be counted twice.', isGap: false })
+      if (this.ledger.hasForgotten) this.remark({ text: 'There were too many keys to remember them all, so a key that came twice may be counted twice.', isGap: false })
       this.ledger.close()
       this.#endedAtMs = Date.now()
     }
@@ -160,7 +164,7 @@ export class Job {
   get #state(): JobReport['state'] {
     if (this.#isStopped) return this.isOver ? 'stopped' : 'stopping'
     if (this.isOver) return this.isFlawless ? 'complete' : 'incomplete'
-    return this.#isChecking ? 'checking' : 'working'
+    return this.#isChecking || this.checkedShare !== undefined ? 'checking' : 'working'
   }
 
   #nodes(walk: WalkProgress | undefined): NodeTally[] {

@@ -1,9 +1,11 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../../explorer/address.ts'
+import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type Courier, type Delivery, reasonOf } from './courier.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
-import { readInPieces, type Sighting } from './read-in-pieces.ts'
+import { PieceReader, type Sighting } from './read-in-pieces.ts'
 import { bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
 import { KeyTrouble, type Result } from './trouble.ts'
 
@@ -17,73 +19,113 @@ export interface KeySink {
 
 const READS: ReadonlyMap<string, Command> = new Map([['string', ['GET']], ['list', ['LRANGE', '0', '-1']], ['set', ['SMEMBERS']], ['hash', ['HGETALL']], ['zset', ['ZRANGE', '0', '-1', 'WITHSCORES']]])
 const SAMPLE_COUNT = '64'
+/** On the high side, since a small value is read with one command. */
+const GUESSED_ELEMENT_BYTES = 4096
+/** The first byte of the dump of a hash without fields that expire. */
+const PLAIN_HASH_DUMP = /^[\x04\x09\x0d\x10]/
 
 /** Reads keys with their values and expiries, and never much more than one piece at a time. */
 export class KeyReader {
   readonly #courier: Courier
+  readonly #pieces: PieceReader
   /** The addresses of nodes whose hashes have no fields that expire. */
   readonly #withoutFieldExpiry = new Set<string>()
 
   constructor(courier: Courier) {
     this.#courier = courier
+    this.#pieces = new PieceReader(courier)
   }
 
-  /** @param asDump whether small values come as DUMP gives them */
-  async read(keys: readonly Bytes[], sink: KeySink, asDump = false): Promise<void> {
-    const sightings = await this.#look(keys, sink)
-    const isSmall = ({ type, sizeBytes = Infinity }: Sighting): boolean => sizeBytes <= PIECE_BYTES && (asDump || type !== 'stream')
+  /** `asDump`: whether small values come as DUMP gives them. `foundAt`: where a scan found the keys. */
+  async read(keys: readonly Bytes[], sink: KeySink, { asDump = false, foundAt }: { asDump?: boolean; foundAt?: NodeLabel } = {}): Promise<void> {
+    const sightings = await this.#withGuessedSizes(await this.#look(keys, foundAt, sink))
+    const isSmall = (sighting: Sighting): boolean => bytesOf(sighting) <= PIECE_BYTES && (asDump || sighting.type !== 'stream')
     const large = sightings.filter((sighting) => !isSmall(sighting))
     for (const portion of portionsOf(sightings.filter(isSmall))) {
       if (this.#courier.isHalted()) return
-      large.push(...(await this.#readWhole(portion, sink, asDump)))
+      const unsure = await this.#readWhole(portion, sink, { asDump, isLastTry: false })
+      large.push(...(await this.#readWhole(unsure.filter(isHash), sink, { asDump: false, isLastTry: true })), ...unsure.filter((sighting) => !isHash(sighting)))
     }
     for (const sighting of large) {
       if (this.#courier.isHalted()) return
-      await sink.takeLarge(sighting, readInPieces(this.#courier, sighting)).catch((error: unknown) => sink.miss(sighting.key, resultOf(error)))
+      await sink.takeLarge(sighting, this.#pieces.read(sighting)).catch((error: unknown) => sink.miss(sighting.key, resultOf(error)))
     }
   }
 
-  async #look(keys: readonly Bytes[], sink: KeySink): Promise<Sighting[]> {
+  close(): void {
+    this.#pieces.close()
+  }
+
+  async #look(keys: readonly Bytes[], foundAt: NodeLabel | undefined, sink: KeySink): Promise<Sighting[]> {
     const deliveries = await this.#courier.deliver(keys.map((key) => ({ key, commands: [['TYPE', key], ['PTTL', key], ['MEMORY', 'USAGE', key, 'SAMPLES', SAMPLE_COUNT]] })))
     return keys.flatMap((key, index) => unlessMissed(key, sink, () => {
-      const { replies: [typeReply, pttl, usage], at, isAsked } = deliveries[index]!
+      const { replies: [typeReply, pttl, usage], at, isAsked, answeredAtMs } = deliveries[index]!
       for (const reply of [typeReply, pttl]) if (reply?.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
       const type = bytesIn(typeReply)
+      if (type === 'none' && foundAt !== undefined && !isAsked && this.#courier.labelOf(at)?.shard !== foundAt.shard) throw new KeyTrouble('it is on a node that does not serve its slot, so it can’t be read')
       if (type === 'none') throw new KeyTrouble('', 'gone')
-      return [{ key, type, sizeBytes: usage?.type === 'integer' ? Number(usage.value) : undefined, expiresAtMs: expiryIn(pttl), at: at!, isAsked }]
+      return [{ key, type, sizeBytes: usage?.type === 'integer' ? Number(usage.value) : undefined, expiresAtMs: expiryIn(pttl, answeredAtMs), at: at!, isAsked }]
     }))
   }
 
-  /** @returns the keys that got or lost their expiry meanwhile: a new value must not get the expiry of the old one */
-  async #readWhole(portion: readonly Sighting[], sink: KeySink, asDump: boolean): Promise<Sighting[]> {
+  async #withGuessedSizes(sightings: readonly Sighting[]): Promise<Sighting[]> {
+    const isUnsized = ({ type, sizeBytes }: Sighting): boolean => sizeBytes === undefined && LENGTH_COMMANDS.has(type)
+    const unsized = sightings.filter(isUnsized)
+    const deliveries = await this.#courier.deliver(unsized.map(({ key, type }) => ({ key, commands: [[LENGTH_COMMANDS.get(type)!, key]] })))
+    const guessed = unsized.map((sighting, index) => {
+      const [length] = deliveries[index]!.replies
+      return length?.type === 'integer' ? { ...sighting, guessedBytes: Number(length.value) * (sighting.type === 'string' ? 1 : GUESSED_ELEMENT_BYTES) } : sighting
+    })
+    return [...sightings.filter((sighting) => !isUnsized(sighting)), ...guessed]
+  }
+
+  /**
+   * @returns the keys that have to be read again. Those that got or lost their expiry meanwhile, for a new value must not get the expiry of the old one.
+   * Hashes that lost fields meanwhile, for they may have been replaced. And dumps of hashes whose fields expire, which go by the clock of their server.
+   */
+  async #readWhole(portion: readonly Sighting[], sink: KeySink, { asDump, isLastTry }: { asDump: boolean; isLastTry: boolean }): Promise<Sighting[]> {
+    if (portion.length === 0) return []
     const readOf = (type: string): Command => (asDump ? undefined : READS.get(type)) ?? ['DUMP']
     const deliveries = await this.#courier.deliver(portion.map(({ key, type }) => ({ key, commands: [[readOf(type)[0]!, key, ...readOf(type).slice(1)], ['PTTL', key]] })))
-    const unsteady: Sighting[] = []
-    const pieces = portion.flatMap((sighting, index) => unlessMissed(sighting.key, sink, (): Piece[] => {
+    const unsure = new Set<Bytes>()
+    const read = portion.flatMap((sighting, index) => unlessMissed(sighting.key, sink, (): Piece[] => {
       const { key, type } = sighting
       const value = valueOf(deliveries[index]!, readOf(type)[0] === 'DUMP' ? 'dump' : type)
-      const expiresAtMs = expiryIn(deliveries[index]!.replies[1])
-      if ((expiresAtMs === undefined) === (sighting.expiresAtMs === undefined)) return [{ key, type, value, expiresAtMs, part: 1, hasMore: false }]
-      unsteady.push(sighting)
-      return []
+      const expiresAtMs = expiryIn(deliveries[index]!.replies[1], deliveries[index]!.answeredAtMs)
+      if ((expiresAtMs === undefined) !== (sighting.expiresAtMs === undefined) || (type === 'hash' && value.form === 'dump' && !PLAIN_HASH_DUMP.test(value.bytes))) unsure.add(key)
+      return unsure.has(key) ? [] : [{ key, type, value, expiresAtMs, part: 1, hasMore: false }]
     }))
-    await sink.takeWhole(await this.#withFieldExpiries(pieces, sink, [...new Set(portion.map(({ at }) => at))].map(formatAddress)))
-    return unsteady
+    const asksFields = portion.some(({ at }) => !this.#withoutFieldExpiry.has(formatAddress(at)))
+    const pieces = asksFields ? await this.#withFieldExpiries(read, sink, isLastTry ? undefined : unsure) : read
+    await sink.takeWhole(pieces)
+    return portion.filter(({ key }) => unsure.has(key))
   }
 
-  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink, addresses: readonly string[]): Promise<readonly Piece[]> {
+  /** @param shrunk gets the hashes that have lost fields, which are then left out */
+  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink, shrunk: Set<Bytes> | undefined): Promise<readonly Piece[]> {
     const hashes = pieces.flatMap((piece) => (piece.value.form === 'hash' ? [{ piece, key: piece.key, fields: piece.value.fields }] : []))
-    if (hashes.length === 0 || addresses.every((address) => this.#withoutFieldExpiry.has(address))) return pieces
     const deliveries = await this.#courier.deliver(hashes.map(({ key, fields }) => ({ key, commands: [fieldExpiryCommand(key, fields)] })))
     for (const { failure, at } of deliveries) if (isUnknownCommand(failure)) this.#withoutFieldExpiry.add(formatAddress(at!))
-    const read = hashes.flatMap(({ piece, key, fields }, index) => unlessMissed(key, sink, () => {
-      const { failure, replies: [reply] } = deliveries[index]!
+    const read = hashes.flatMap(({ piece, key, fields }, index) => unlessMissed(key, sink, (): Piece[] => {
+      const { failure, replies: [reply], answeredAtMs } = deliveries[index]!
       if (isUnknownCommand(failure)) return [piece]
       if (failure !== undefined) throw new KeyTrouble(failure)
-      return [{ ...piece, value: withFieldExpiries(fields, reply) }]
+      const living = withFieldExpiries(fields, reply, answeredAtMs)
+      if (living.length < fields.length) shrunk?.add(key)
+      if (shrunk?.has(key) === true) return []
+      if (living.length === 0) throw new KeyTrouble('', 'gone')
+      return [{ ...piece, value: { form: 'hash', fields: living } }]
     }))
     return [...pieces.filter(({ value }) => value.form !== 'hash'), ...read]
   }
+}
+
+function isHash({ type }: Sighting): boolean {
+  return type === 'hash'
+}
+
+function bytesOf({ sizeBytes, guessedBytes }: Sighting): number {
+  return sizeBytes ?? guessedBytes ?? Infinity
 }
 
 function valueOf({ failure, replies: [reply, pttl] }: Delivery, form: string): Value {
@@ -99,7 +141,7 @@ function* portionsOf(sightings: readonly Sighting[]): Generator<Sighting[]> {
   let [portion, sizeBytes]: [Sighting[], number] = [[], 0]
   for (const sighting of sightings) {
     portion.push(sighting)
-    sizeBytes += sighting.sizeBytes!
+    sizeBytes += bytesOf(sighting)
     if (sizeBytes < PIECE_BYTES) continue
     yield portion
     ;[portion, sizeBytes] = [[], 0]

@@ -1,24 +1,46 @@
-import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { type Command, type Courier, type Delivery, type Errand, undone } from './courier.ts'
-import { fillCommands } from './fill-commands.ts'
-import type { Piece, Value } from './piece.ts'
+import { formatAddress } from '../../explorer/address.ts'
+import { type Courier, type Delivery, type Errand, undone } from './courier.ts'
+import { Draft, DraftNames, type Extent, PART_LOST } from './draft.ts'
+import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
+import type { Loss } from './findings.ts'
+import { hasExpired, type Piece, type Value } from './piece.ts'
+import { isUnavailable } from './replies.ts'
 import type { Result } from './trouble.ts'
 
 export const FOREIGN_DUMP = /^ERR (DUMP payload version|Bad data format)/
-const DRAFT_PREFIX = 'slotscope:draft:'
-/** A draft that nobody finishes goes away by itself. */
-const DRAFT_TTL_MS = String(60 * 60 * 1000)
-const LENGTHS: Readonly<Record<Value['form'], string>> = { string: 'STRLEN', dump: 'EXISTS', list: 'LLEN', set: 'SCARD', hash: 'HLEN', zset: 'ZCARD', stream: 'XLEN' }
+const FORBIDDEN_KEY = /^NOPERM.* access .*key/
 const EXISTS = 'a key of that name exists already'
+const NO_DRAFT = 'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
+
+/** What the target should have now. */
+export interface Written extends Extent {
+  readonly key: Bytes
+  readonly type: string
+  readonly expiresAtMs: number | undefined
+  /** Whether it is known to have replaced no key. */
+  readonly isNew: boolean
+}
+
+/** Only a key that is done has the two. */
+export interface WriteResult extends Result {
+  readonly written?: Written
+  readonly losses?: readonly Loss[]
+}
 
 /** A key that arrives in several pieces. */
 export interface Arrival {
   /** @returns undefined while it waits for more */
-  add(piece: Piece): Promise<Result | undefined>
+  add(piece: Piece): Promise<WriteResult | undefined>
   abandon(): Promise<void>
+}
+
+/** A key on its way. It has its result as soon as it can go no further. */
+interface Write {
+  piece: Piece
+  draft?: Draft
+  result?: WriteResult | undefined
 }
 
 /**
@@ -28,116 +50,117 @@ export interface Arrival {
 export class KeyWriter {
   readonly #courier: Courier
   readonly #replaces: boolean
-  readonly #prefix = `${DRAFT_PREFIX}${randomUUID()}:`
-  #draftCount = 0
+  readonly #tellsNew: boolean
+  readonly #names = new DraftNames()
+  /** By node and feature. */
+  readonly #isLacking = new Map<string, boolean>()
+  #draftsBeside = false
 
-  constructor(courier: Courier, replaces: boolean) {
+  /** @param tellsNew whether to ask if a key exists before it is replaced */
+  constructor(courier: Courier, replaces: boolean, tellsNew = false) {
     this.#courier = courier
     this.#replaces = replaces
+    this.#tellsNew = tellsNew
   }
 
   isOwnDraft(key: Bytes): boolean {
-    return key.startsWith(this.#prefix)
+    return this.#names.has(key)
   }
 
   /** @returns what became of each piece */
-  async writeWhole(pieces: readonly Piece[]): Promise<Result[]> {
-    const drafts = pieces.map((piece) => (piece.value.form === 'string' || piece.value.form === 'dump' || hasExpired(piece) ? undefined : this.#draftFor(piece.key)))
-    const filled = await this.#deliverSome(pieces.map(({ value }, index) => drafts[index] === undefined ? undefined : fillErrand(drafts[index], value, true)))
-    const early = pieces.map((piece, index) => unfit(piece, filled[index]))
-    const published = await this.#deliverSome(pieces.map((piece, index) => (early[index] === undefined ? this.#publishErrand(piece, drafts[index]) : undefined)))
-    const results = early.map((result, index) => result ?? this.#resultOf(pieces[index]!, published[index]!))
-    await this.#discard(drafts.filter((draft, index): draft is Bytes => draft !== undefined && results[index]!.outcome !== 'done'))
-    return results
+  async writeWhole(pieces: readonly Piece[]): Promise<WriteResult[]> {
+    const writes = pieces.map((piece): Write => ({ piece }))
+    await this.#fill(writes.filter(({ piece }) => piece.value.form !== 'string' && piece.value.form !== 'dump' && !hasExpired(piece)))
+    await this.#publish(writes)
+    await this.#discard(writes)
+    return writes.map(({ result }) => result!)
   }
 
-  begin(key: Bytes): Arrival {
-    const draft = this.#draftFor(key)
-    let length = 0
-    const add = async (piece: Piece): Promise<Result | undefined> => {
-      const [filled] = await this.#courier.deliver([fillErrand(draft, piece.value, piece.part === 1)])
-      if (filled!.failure !== undefined) return unfit(piece, filled)
-      length += addedBy(piece, filled!)
-      // A replica that has taken over may lack earlier pieces, and a full node may have evicted them.
-      if (Number(replyBytes(filled!.replies.at(-1))) !== length) return { outcome: 'failed', reason: 'a part of its value was lost on the node while it was written', at: filled!.at }
-      if (piece.hasMore) return undefined
-      return unfit(piece, filled) ?? this.#resultOf(piece, (await this.#courier.deliver([this.#publishErrand(piece, draft)]))[0]!)
-    }
+  begin(): Arrival {
+    let write: Write | undefined
     return {
       add: async (piece) => {
-        const result = await add(piece)
-        if (result !== undefined && result.outcome !== 'done') await this.#discard([draft])
-        return result
+        write = { ...write, piece }
+        await this.#fill([write])
+        if (!piece.hasMore) await this.#publish([write])
+        if (write.result !== undefined) await this.#discard([write])
+        return write.result
       },
-      abandon: () => this.#discard([draft]),
+      abandon: () => this.#discard(write === undefined ? [] : [write]),
     }
   }
 
-  #draftFor(key: Bytes): Bytes {
-    return `${this.#prefix}${++this.#draftCount}{${tagOfSlot(keySlot(key))}}`
+  /** A draft that went unanswered is a plain failure, for the key itself was not touched. */
+  async #fill(writes: readonly Write[]): Promise<void> {
+    const isBeside = this.#draftsBeside
+    const errands: Errand[] = []
+    for (const write of writes) {
+      const { key, part, value } = write.piece
+      if (part === 1) write.draft = new Draft(isBeside ? this.#names.beside(key) : this.#names.apartFrom(key))
+      errands.push(write.draft!.errandFor(write.piece, await this.#lackingFor(write.draft!.name, value)))
+    }
+    const deliveries = await this.#courier.deliver(errands)
+    const forbidden = writes.filter((write, index) => {
+      const reason = write.draft!.confirm(deliveries[index]!)
+      const isForbidden = FORBIDDEN_KEY.test(reason ?? '') && write.piece.part === 1
+      write.result = reason === undefined ? undefined : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : reason, at: deliveries[index]!.at }
+      return isForbidden
+    })
+    if (isBeside || forbidden.length === 0) return
+    this.#draftsBeside = true
+    await this.#fill(forbidden)
   }
 
-  #publishErrand({ key, value, expiresAtMs }: Piece, draft: Bytes | undefined): Errand {
-    const ttlMs = expiresAtMs === undefined ? undefined : String(Math.max(1, expiresAtMs - Date.now()))
-    if (draft !== undefined) return { key, commands: [ttlMs === undefined ? ['PERSIST', draft] : ['PEXPIRE', draft, ttlMs], [this.#replaces ? 'RENAME' : 'RENAMENX', draft, key]] }
+  /** Asks each node once, as a cluster may have several versions. */
+  async #lackingFor(key: Bytes, value: Value): Promise<Set<StreamFeature>> {
+    const lacking = new Set<StreamFeature>()
+    for (const feature of featuresOf(value)) {
+      const owner = this.#courier.reach.ownerOf(key)
+      const id = `${owner && formatAddress(owner)} ${feature}`
+      if (!this.#isLacking.has(id)) {
+        const { failure = '', loss } = (await this.#courier.deliver([{ key, commands: [probeOf(feature, key)] }]))[0]!
+        const isLacking = isUnavailable(failure) || failure.startsWith('ERR wrong number of arguments')
+        if (isLacking || (loss === undefined && /^(ERR|NOGROUP)/.test(failure))) this.#isLacking.set(id, isLacking)
+      }
+      if (this.#isLacking.get(id) === true) lacking.add(feature)
+    }
+    return lacking
+  }
+
+  async #publish(writes: readonly Write[]): Promise<void> {
+    for (const write of writes) if (isGone(write)) write.result ??= { outcome: 'gone' }
+    const due = writes.filter(({ result }) => result === undefined)
+    const existing = this.#replaces && this.#tellsNew ? await this.#courier.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] }))) : []
+    const deliveries = await this.#courier.deliver(due.map((write) => this.#publishErrand(write)))
+    due.forEach((write, index) => (write.result = resultOf(write, deliveries[index]!, !this.#replaces || replyBytes(existing[index]?.replies[0]) === '0')))
+  }
+
+  #publishErrand({ piece: { key, value, expiresAtMs }, draft }: Write): Errand {
+    const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
+    if (draft !== undefined) return { key, commands: [ttlMs === undefined ? ['PERSIST', draft.name] : ['PEXPIRE', draft.name, ttlMs], [this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]] }
     const { bytes } = value as Extract<Value, { bytes: Bytes }>
     if (value.form === 'dump') return { key, commands: [['RESTORE', key, ttlMs ?? '0', bytes, ...(this.#replaces ? ['REPLACE'] : [])]] }
     return { key, commands: [['SET', key, bytes, ...(ttlMs === undefined ? [] : ['PX', ttlMs]), ...(this.#replaces ? [] : ['NX'])]] }
   }
 
-  #resultOf(piece: Piece, delivery: Delivery): Result {
-    const { failure, replies, at } = delivery
-    // The draft got its expiry first, and didn't live until it was renamed.
-    if (failure === 'ERR no such key' && hasExpired(piece)) return { outcome: 'gone', at }
-    if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
-    return failure === undefined && ['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '') ? { outcome: 'done', at } : undone(delivery, EXISTS)
-  }
-
-  async #deliverSome(errands: readonly (Errand | undefined)[]): Promise<(Delivery | undefined)[]> {
-    const deliveries = await this.#courier.deliver(errands.filter((errand) => errand !== undefined))
-    let next = 0
-    return errands.map((errand) => errand && deliveries[next++])
-  }
-
   /** A draft loses its expiry just before it is renamed. It gets one again, in case the user may not send UNLINK. */
-  async #discard(drafts: readonly Bytes[]): Promise<void> {
-    await this.#courier.deliver(drafts.map((draft) => ({ key: draft, commands: [['PEXPIRE', draft, '1000'], ['UNLINK', draft]], isOnce: true })))
+  async #discard(writes: readonly Write[]): Promise<void> {
+    const names = writes.flatMap(({ draft, result }) => (draft === undefined || result?.outcome === 'done' ? [] : [draft.name]))
+    await this.#courier.deliver(names.map((name) => ({ key: name, commands: [['PEXPIRE', name, '1000'], ['UNLINK', name]], isOnce: true })))
   }
 }
 
-/** The first piece clears the draft, so it can be sent again. The last reply is the draft's length. */
-function fillErrand(draft: Bytes, value: Value, isFirst: boolean): Errand {
-  const clear: Command[] = isFirst ? [['DEL', draft]] : []
-  return { key: draft, commands: [...clear, ...fillCommands(draft, value), ['PEXPIRE', draft, DRAFT_TTL_MS], [LENGTHS[value.form], draft]], isOnce: !isFirst }
+function isGone({ piece, draft }: Write): boolean {
+  return hasExpired(piece) || draft?.hasExpired === true
 }
 
-/** By how much a piece has made its draft longer. A scan may give a member twice, so for those types the server says it. */
-function addedBy({ value, part }: Piece, { replies }: Delivery): number {
-  if (value.form === 'string') return value.bytes.length
-  if (value.form === 'dump') return 1
-  if (value.form === 'list') return value.members.length
-  if (value.form === 'stream') return value.entries.length
-  return Number(replyBytes(replies.slice(part === 1 ? 1 : 0, -2)[0]) ?? 0)
-}
-
-function hasExpired({ expiresAtMs = Infinity }: Piece): boolean {
-  return expiresAtMs <= Date.now()
-}
-
-/** Why a key is not to be published. A draft that went unanswered is a plain failure, for the key itself was not touched. */
-function unfit(piece: Piece, filled: Delivery | undefined): Result | undefined {
-  if (filled?.failure !== undefined) return { outcome: 'failed', reason: filled.failure, at: filled.at }
-  const hasNoDraft = filled !== undefined && replyBytes(filled.replies.at(-2)) === '0'
-  return hasExpired(piece) || hasNoDraft ? { outcome: 'gone', at: filled?.at } : undefined
-}
-
-const tags = new Map<number, string>()
-let triedCount = 0
-
-function tagOfSlot(slot: number): string {
-  while (!tags.has(slot)) {
-    const tag = (triedCount++).toString(36)
-    if (!tags.has(keySlot(tag))) tags.set(keySlot(tag), tag)
-  }
-  return tags.get(slot)!
+function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult {
+  const { failure, replies, at } = delivery
+  // The draft got its expiry first, and may not have lived until it was renamed.
+  if (failure === 'ERR no such key') return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
+  if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
+  if (failure !== undefined || !['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '')) return undone(delivery, EXISTS)
+  const { piece: { key, type, value, expiresAtMs }, draft } = write
+  const length = draft === undefined && value.form === 'string' ? value.bytes.length : draft?.length
+  return { outcome: 'done', at, losses: draft?.losses ?? [], written: { key, type: value.form === 'dump' ? type : value.form, expiresAtMs, length, fieldExpiries: draft?.fieldExpiries ?? [], isNew } }
 }

@@ -26,6 +26,13 @@ export interface Entry extends Omit<Problem, 'key'> {
   readonly key: Bytes | undefined
 }
 
+/** Under what a key is counted: for a copy its name and node at the source, for an import its line. */
+export interface Origin {
+  readonly key: Bytes
+  readonly line?: number | undefined
+  readonly node: NodeLabel | undefined
+}
+
 export function shownName(key: Bytes): string {
   return key.length > MOST_NAME_BYTES ? `${exactText(key.slice(0, MOST_NAME_BYTES))}…` : exactText(key)
 }
@@ -77,8 +84,10 @@ export class Ledger {
     return this.#rowByAddress.get(address)!
   }
 
-  has(key: Bytes): boolean {
-    return this.#mapOf(key).has(key)
+  /** `taken` while the key is being worked on. */
+  stateOf(key: Bytes): Outcome | 'taken' | undefined {
+    const code = this.#mapOf(key).get(key)
+    return code === undefined ? undefined : code === TAKEN ? 'taken' : outcomeOf(code)
   }
 
   /** For work that must not be done twice. @returns false if the key is being worked on, or needs no second try */
@@ -107,6 +116,14 @@ export class Ledger {
   recordLine(line: number, key: Bytes | undefined, node: NodeLabel | undefined, { outcome, reason = '' }: Result): void {
     this.rowOf(node).tally[outcome]++
     if (outcome !== 'done' && outcome !== 'gone') this.#list(line, { outcome, key, line, node, reason })
+  }
+
+  /** Corrects what became of a key or line that was counted as done. */
+  takeBack({ key, line, node }: Origin, result: Result): void {
+    this.rowOf(node).tally.done--
+    if (line !== undefined) return this.recordLine(line, key, node, result)
+    this.#remember(key, TAKEN)
+    this.record(key, node, result)
   }
 
   /** Lists a key that still matches after a delete, unless it is listed with a better reason. */

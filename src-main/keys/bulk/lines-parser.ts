@@ -1,6 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { FORMAT_NAME, FORMAT_VERSION } from './export-keys.ts'
-import { type FileItem, FLAWS, type ItemParser } from './file-item.ts'
+import { type FileItem, FLAWS, FORMAT_NAME, FORMAT_VERSION, type ItemParser } from './file-item.ts'
 import type { Piece } from './piece.ts'
 import { MOST_LINE_CHARS, pieceOfJson } from './piece-json.ts'
 import { BulkRefusal, KeyTrouble } from './trouble.ts'
@@ -42,12 +41,13 @@ export class LinesParser implements ItemParser {
     }
   }
 
-  #begin({ version }: Record<string, unknown>): FileItem[] {
+  #begin({ version, madeAt }: Record<string, unknown>): FileItem[] {
     if (Number(version) !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
     const items = [...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])]
     this.#awaitsEnd = true
     this.#keyCount = 0
-    return items
+    const madeAtMs = typeof madeAt === 'string' ? Date.parse(madeAt) : NaN
+    return Number.isNaN(madeAtMs) ? items : [...items, { madeAtMs }]
   }
 
   #end({ keyCount, isComplete }: Record<string, unknown>): FileItem[] {

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import * as v from 'valibot'
 import type { Bytes } from '../../engine/bytes.ts'
 import { bytesFromText } from '../../engine/text.ts'
-import type { Field, Piece, StreamState, Value } from './piece.ts'
+import { type Field, fieldExpiriesOf, type Piece, type StreamState, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 
 /* Keys as JSON. Bytes that are UTF-8 are a string, and all others are {"base64": "…"}. */
@@ -18,8 +18,11 @@ const whole = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(2 ** 63)
 const digits = v.pipe(v.string(), v.regex(/^-?\d{1,20}$/))
 const id = v.pipe(v.string(), v.regex(/^\d{1,20}-\d{1,20}$/))
 const score = v.union([v.pipe(v.string(), v.regex(/^[-+.\w]{1,400}$/)), v.pipe(v.number(), v.transform(String))])
-const group = v.object({ name: bytes, lastId: id, entriesRead: v.optional(digits), consumers: v.array(bytes), pending: v.array(v.strictTuple([id, bytes, whole, whole])) })
-const state = v.object({ lastId: id, entriesAdded: v.optional(digits), maxDeletedId: v.optional(id), groups: v.array(group) })
+/** As a number, the highest count of a server is rounded up to one that it refuses. */
+const deliveryCount = v.union([digits, v.pipe(whole, v.transform((count) => String(count === 2 ** 63 ? 2n ** 63n - 1n : BigInt(count))))])
+const group = v.strictObject({ name: bytes, lastId: id, entriesRead: v.optional(digits), consumers: v.array(bytes), pending: v.array(v.strictTuple([id, bytes, whole, deliveryCount])) })
+const idmp = v.strictObject({ durationS: digits, maxSize: digits })
+const state = v.strictObject({ lastId: id, entriesAdded: v.optional(digits), maxDeletedId: v.optional(id), idmp: v.optional(idmp), idmpIdCount: v.optional(whole), groups: v.array(group) })
 const fields = v.array(v.union([v.strictTuple([bytes, bytes]), v.strictTuple([bytes, bytes, whole])]))
 
 const VALUES = new Map<string, v.GenericSchema<unknown, Value>>([
@@ -28,8 +31,13 @@ const VALUES = new Map<string, v.GenericSchema<unknown, Value>>([
   ['set', v.pipe(v.array(bytes), v.transform((members) => ({ form: 'set', members }) as const))],
   ['hash', v.pipe(fields, v.transform((read) => ({ form: 'hash', fields: read as Field[] }) as const))],
   ['zset', v.pipe(v.array(v.strictTuple([bytes, score])), v.transform((scored) => ({ form: 'zset', scored }) as const))],
-  ['stream', v.pipe(v.object({ entries: v.array(v.strictTuple([id, v.array(bytes)])), state: v.optional(state) }), v.transform((read) => ({ form: 'stream', ...read }) as const))],
+  ['stream', v.pipe(v.strictObject({ entries: v.array(v.strictTuple([id, v.array(bytes)])), state: v.optional(state) }), v.transform((read) => ({ form: 'stream', ...read }) as const))],
 ])
+const EXAMPLES: Readonly<Record<string, string>> = {
+  string: '"text"', list: '["a","b"]', set: '["a","b"]', hash: '[["field","value"]]', zset: '[["member","1.5"]]', stream: '{"entries":[["1-0",["field","value"]]]}',
+}
+/** In 1973. A Unix time in seconds, or a TTL, is less. */
+const LEAST_EXPIRY_MS = 1e11
 const DUMP = v.pipe(v.strictObject({ dump: base64 }), v.transform(({ dump }) => ({ form: 'dump', bytes: dump }) as const))
 const LINE = v.strictObject({ key: bytes, type: v.optional(v.string(), 'string'), expiresAtMs: v.nullish(whole), part: v.optional(v.pipe(whole, v.minValue(1)), 1), more: v.optional(v.boolean(), false), value: v.unknown() })
 
@@ -49,15 +57,30 @@ export function pieceOfJson(data: unknown): Piece {
   const parsed = v.safeParse(LINE, data, { abortEarly: true })
   if (!parsed.success) throw new KeyTrouble(`its field "${(v.getDotPath(parsed.issues[0]) ?? 'key').slice(0, 40)}" is missing, wrong or unknown`)
   const { key, type, expiresAtMs, part, more, value } = parsed.output
+  refuseAncient([expiresAtMs ?? Infinity])
   return { key, type, value: valueOfJson(type, value, part === 1 && !more), expiresAtMs: expiresAtMs ?? undefined, part, hasMore: more }
 }
 
 /** @param isWhole a part of a value may be empty, but not all of it @throws KeyTrouble */
 export function valueOfJson(type: string, data: unknown, isWhole: boolean): Value {
   const parsed = v.safeParse(VALUES.get(type) ?? DUMP, data, { abortEarly: true })
-  if (!parsed.success) throw new KeyTrouble(VALUES.has(type) ? `its value does not have the form of a ${type}` : 'its type is unknown')
+  if (!parsed.success) throw new KeyTrouble(VALUES.has(type) ? `its value does not have the form of a ${type}: ${EXAMPLES[type]}` : 'its type is unknown')
   if (isWhole && Array.isArray(data) && data.length === 0) throw new KeyTrouble('its value has no elements')
+  refuseAncient(fieldExpiriesOf(parsed.output))
+  refuseTwins(parsed.output)
   return parsed.output
+}
+
+/** Such a key would count as expired, and be left out. */
+function refuseAncient(expiriesMs: readonly number[]): void {
+  if (expiriesMs.some((expiresAtMs) => expiresAtMs < LEAST_EXPIRY_MS)) throw new KeyTrouble('its expiry is not a Unix time in milliseconds, like 1900000000000')
+}
+
+/** The server would keep only the last. A scan may give an element twice, but then with the same value. */
+function refuseTwins(value: Value): void {
+  const pairs = value.form === 'hash' ? value.fields : value.form === 'zset' ? value.scored : []
+  const last = new Map(pairs.map(([name, content]) => [name, content]))
+  if (pairs.some(([name, content]) => last.get(name) !== content)) throw new KeyTrouble('it has a field or member twice, with different values')
 }
 
 export function jsonOfValue(value: Value): unknown {
@@ -81,7 +104,7 @@ export function jsonOfValue(value: Value): unknown {
 function jsonOfState({ groups, ...rest }: StreamState): unknown {
   return {
     ...rest,
-    groups: groups.map((each) => ({ ...each, name: jsonOf(each.name), consumers: each.consumers.map(jsonOf), pending: each.pending.map(([entryId, consumer, ...figures]) => [entryId, jsonOf(consumer), ...figures]) })),
+    groups: groups.map((each) => ({ ...each, name: jsonOf(each.name), consumers: each.consumers.map(jsonOf), pending: each.pending.map(([entryId, consumer, atMs, count]) => [entryId, jsonOf(consumer), atMs, Number.isSafeInteger(Number(count)) ? Number(count) : count]) })),
   }
 }
 

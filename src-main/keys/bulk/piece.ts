@@ -3,12 +3,15 @@ import type { Bytes } from '../../engine/bytes.ts'
 export type Field = readonly [name: Bytes, value: Bytes, expiresAtMs?: number]
 export type StreamEntry = readonly [id: string, fieldsAndValues: readonly Bytes[]]
 
+/** An entry that XNACK has released has the consumer `''` and the time 0. Its count may be too large for a number. */
+export type PendingEntry = readonly [id: string, consumer: Bytes, deliveredAtMs: number, deliveryCount: string]
+
 export interface StreamGroup {
   readonly name: Bytes
   readonly lastId: string
   readonly entriesRead?: string | undefined
   readonly consumers: readonly Bytes[]
-  readonly pending: readonly (readonly [id: string, consumer: Bytes, deliveredAtMs: number, deliveryCount: number])[]
+  readonly pending: readonly PendingEntry[]
 }
 
 /** What a stream has beside its entries. Servers know the two counters from Redis 7 on. */
@@ -16,10 +19,14 @@ export interface StreamState {
   readonly lastId: string
   readonly entriesAdded?: string | undefined
   readonly maxDeletedId?: string | undefined
+  /** What XCFGSET has set, from Redis 8.6 on. */
+  readonly idmp?: { readonly durationS: string; readonly maxSize: string } | undefined
+  /** Ids that XADD IDMP remembers. No command reads them. */
+  readonly idmpIdCount?: number | undefined
   readonly groups: readonly StreamGroup[]
 }
 
-/** All but `dump` can be written to any kind and version of server. */
+/** All but `dump` can be written to any kind and version of server, except for what that server doesn't have, such as fields that expire. */
 export type Value =
   | { readonly form: 'string' | 'dump'; readonly bytes: Bytes }
   | { readonly form: 'list' | 'set'; readonly members: readonly Bytes[] }
@@ -45,6 +52,14 @@ export const PIECE_BYTES = 256 * 1024
 
 export function isWhole({ part, hasMore }: Piece): boolean {
   return part === 1 && !hasMore
+}
+
+export function hasExpired({ expiresAtMs = Infinity }: Piece): boolean {
+  return expiresAtMs <= Date.now()
+}
+
+export function fieldExpiriesOf(value: Value): number[] {
+  return value.form === 'hash' ? value.fields.flatMap(([, , expiresAtMs]) => expiresAtMs ?? []) : []
 }
 
 export function pairsOf(flat: readonly Bytes[]): [Bytes, Bytes][] {

@@ -4,7 +4,10 @@ import type { ScanSpeed } from '../../explorer/reach/reach-data.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import type { BulkPreview, FilePreview } from './bulk-data.ts'
-import { shownName } from './ledger.ts'
+import type { FileItem } from './file-item.ts'
+import { Findings, noteOddities } from './findings.ts'
+import { Ledger, shownName } from './ledger.ts'
+import { fieldExpiriesOf, hasExpired } from './piece.ts'
 import { itemsOfFile } from './read-file.ts'
 import type { Spool } from './spool.ts'
 import { BulkRefusal } from './trouble.ts'
@@ -42,20 +45,21 @@ export class Preview {
   }
 
   async ofFile(spool: Spool): Promise<void> {
-    const note = (news: Partial<FilePreview>): void => void (this.#file = { ...this.#file!, ...news })
-    this.#file = { doneShare: 0, badCount: 0, firstBad: [], flaw: undefined, refusal: undefined }
+    const [seen, findings] = [new Ledger(), new Findings()]
+    this.#file = { doneShare: 0, badCount: 0, firstBad: [], flaw: undefined, refusal: undefined, columns: undefined, madeAtMs: undefined, expiringCount: 0, expiredCount: 0, remarks: [] }
     try {
-      for await (const items of itemsOfFile(spool.chunks((doneShare) => note({ doneShare })))) {
+      for await (const items of itemsOfFile(spool.chunks((doneShare) => this.#note({ doneShare })))) {
         if (this.#isStopped) return
         for (const item of items) {
-          if ('flaw' in item) note({ flaw: this.#file.flaw ?? item.flaw })
-          else if ('bad' in item) note({ badCount: this.#file.badCount + 1, firstBad: [...this.#file.firstBad, { line: item.line, reason: item.bad }].slice(0, MOST_BAD_LINES) })
-          else if (!item.piece.hasMore) this.#count(item.piece.key)
+          noteOddities(item, seen, findings)
+          this.#take(item, this.#file)
         }
+        this.#note({ remarks: findings.remarks })
       }
+      spool.isReadable = true
     } catch (error) {
       if (!(error instanceof BulkRefusal)) throw error
-      note({ refusal: error.message })
+      this.#note({ refusal: error.message })
     } finally {
       this.#isOver = true
     }
@@ -66,9 +70,20 @@ export class Preview {
     this.#walk?.stop()
   }
 
-  #count(key: Bytes): void {
-    this.#keyCount++
-    name(this.#names, key)
+  #take(item: FileItem, { flaw, badCount, firstBad, expiringCount, expiredCount }: FilePreview): void {
+    if ('flaw' in item) this.#note({ flaw: flaw ?? item.flaw })
+    else if ('bad' in item) this.#note({ badCount: badCount + 1, firstBad: [...firstBad, { line: item.line, reason: item.bad }].slice(0, MOST_BAD_LINES) })
+    else if ('columns' in item || 'madeAtMs' in item) this.#note(item)
+    else if ('piece' in item && !item.piece.hasMore) {
+      const { key, value, expiresAtMs } = item.piece
+      this.#keyCount++
+      name(this.#names, key)
+      if (expiresAtMs !== undefined || fieldExpiriesOf(value).length > 0) this.#note({ expiringCount: expiringCount + 1, expiredCount: expiredCount + Number(hasExpired(item.piece)) })
+    }
+  }
+
+  #note(news: Partial<FilePreview>): void {
+    this.#file = { ...this.#file!, ...news }
   }
 }
 

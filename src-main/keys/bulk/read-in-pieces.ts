@@ -1,12 +1,14 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { sameAddress } from '../../explorer/address.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
-import { type Courier, reasonOf } from './courier.ts'
+import { type Command, type Courier, reasonOf } from './courier.ts'
+import { Digest } from './digest.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { streamValues } from './read-stream.ts'
-import { type Ask, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, FIRST_COUNT, isUnknownCommand, itemsIn, listIn, nextCount, withFieldExpiries } from './replies.ts'
-import { KeyTrouble } from './trouble.ts'
+import { type Ask, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, FIRST_COUNT, isUnavailable, isUnknownCommand, itemsIn, listIn, nextCount, withFieldExpiries } from './replies.ts'
+import { CHANGED, KeyTrouble } from './trouble.ts'
 
 /** A key that a first look has found. */
 export interface Sighting {
@@ -14,6 +16,8 @@ export interface Sighting {
   readonly type: string
   /** By MEMORY USAGE; undefined if the node doesn't say. */
   readonly sizeBytes: number | undefined
+  /** By its length, where the node doesn't say its size. */
+  readonly guessedBytes?: number | undefined
   readonly expiresAtMs: number | undefined
   readonly at: NodeAddress
   readonly isAsked: boolean
@@ -22,42 +26,97 @@ export interface Sighting {
 const SCANS: ReadonlyMap<string, string> = new Map([['hash', 'HSCAN'], ['set', 'SSCAN'], ['zset', 'ZSCAN']])
 /** The types of modules can only be read at once. */
 const MOST_DUMP_BYTES = 8 * 1024 * 1024
-const CHANGED = 'it changed while it was read'
 
-/** Reads a key with several commands. The last piece comes only if the key has stayed the same all the while. @throws KeyTrouble */
-export async function* readInPieces(courier: Courier, sighting: Sighting): AsyncGenerator<Piece> {
-  const { key, type, at } = sighting
-  const isWatched = type !== 'stream'
-  let connection: NodeConnection | undefined
-  try {
-    connection = await (isWatched ? courier.reach.open(at) : courier.reach.sharedTo(at))
-    const ask = askerOf(courier, connection, sighting)
-    if (isWatched) await ask(['WATCH', key])
-    await confirmType(ask, sighting)
-    const expiresAtMs = expiryIn(await ask(['PTTL', key]))
-    let held: Piece | undefined
-    for await (const value of valuesOf(ask, sighting)) {
-      if (held !== undefined) yield held
-      held = { key, type, value, expiresAtMs, part: (held?.part ?? 0) + 1, hasMore: true }
+/** Reads keys with several commands each, over connections of its own, which WATCH needs. */
+export class PieceReader {
+  readonly #courier: Courier
+  #idle: NodeConnection[] = []
+
+  constructor(courier: Courier) {
+    this.#courier = courier
+  }
+
+  /** The last piece comes only if the key has stayed the same all the while. @throws KeyTrouble */
+  async *read(sighting: Sighting): AsyncGenerator<Piece> {
+    let connection: NodeConnection | undefined
+    try {
+      connection = this.#takeIdle(sighting.at) ?? (await this.#courier.reach.open(sighting.at))
+      yield* piecesOf(connection, askerOf(this.#courier, connection, sighting), sighting)
+    } catch (error) {
+      throw error instanceof ConnectFailure ? new KeyTrouble(error.message) : error
+    } finally {
+      if (connection !== undefined) this.#idle.push(connection)
     }
-    await confirmType(ask, sighting)
-    const end = isWatched ? (await connection.pipeline([['MULTI'], ['EXEC']]))[1]! : undefined
-    if (end !== undefined && end.type !== 'array') throw new KeyTrouble(end.type === 'error' ? reasonOf(end.message) : CHANGED)
-    yield { ...held!, hasMore: false }
-  } catch (error) {
-    throw error instanceof ConnectFailure ? new KeyTrouble(error.message) : error
-  } finally {
-    if (isWatched) connection?.close()
+  }
+
+  close(): void {
+    for (const connection of this.#idle.splice(0)) connection.close()
+  }
+
+  #takeIdle(at: NodeAddress): NodeConnection | undefined {
+    const taken = this.#idle.find(({ address, isOpen }) => isOpen && sameAddress(address, at))
+    this.#idle = this.#idle.filter((connection) => connection.isOpen && connection !== taken)
+    return taken
   }
 }
 
-function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection, { at, isAsked }: Sighting): Ask {
-  return async (command) => {
-    if (isHalted()) throw new KeyTrouble('the job was stopped in the middle of this key', 'skipped')
-    const reply = (await reach.paceOf(at).take(speed, 1, () => connection.pipeline(isAsked ? [['ASKING'], command] : [command]))).at(-1)!
-    if (reply.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
-    return reply
+async function* piecesOf(connection: NodeConnection, ask: Ask, sighting: Sighting): AsyncGenerator<Piece> {
+  const { key, type } = sighting
+  // A stream may grow meanwhile, and counts its own entries. A dump is one command.
+  const isGuarded = type === 'string' || type === 'list' || SCANS.has(type)
+  const isWatched = isGuarded && (await watch(connection, ask, key))
+  const digest = isGuarded && !isWatched ? new Digest() : undefined
+  await confirmType(ask, sighting)
+  const expiresAtMs = expiryIn(await ask(['PTTL', key]))
+  let held: Piece | undefined
+  let isEmpty = true
+  for await (const value of valuesOf(ask, sighting)) {
+    if (held !== undefined) yield held
+    digest?.add(value)
+    isEmpty &&= value.form === 'hash' && value.fields.length === 0
+    held = { key, type, value, expiresAtMs, part: (held?.part ?? 0) + 1, hasMore: true }
   }
+  const isSame = digest === undefined || digest.equals(await digestOf(valuesOf(ask, sighting)))
+  await confirmType(ask, sighting)
+  if (isWatched) await confirmUntouched(connection)
+  else if (!isSame || (expiryIn(await ask(['PTTL', key])) === undefined) !== (expiresAtMs === undefined)) throw new KeyTrouble(CHANGED)
+  // Valkey still has a hash for a while after its last field has expired.
+  if (isEmpty) throw new KeyTrouble('', 'gone')
+  yield { ...held!, hasMore: false }
+}
+
+/** The empty transaction shows that the user may run one, and ends the watch on an earlier key. @returns false for a user who may only read */
+async function watch(connection: NodeConnection, ask: Ask, key: Bytes): Promise<boolean> {
+  if ((await connection.pipeline([['MULTI'], ['EXEC']])).some(({ type }) => type === 'error')) return false
+  try {
+    await ask(['WATCH', key])
+    return true
+  } catch (error) {
+    if (error instanceof KeyTrouble && isUnavailable(error.message)) return false
+    throw error
+  }
+}
+
+async function confirmUntouched(connection: NodeConnection): Promise<void> {
+  const end = (await connection.pipeline([['MULTI'], ['EXEC']]))[1]!
+  if (end.type !== 'array') throw new KeyTrouble(end.type === 'error' ? reasonOf(end.message) : CHANGED)
+}
+
+async function digestOf(values: AsyncIterable<Value>): Promise<Digest> {
+  const digest = new Digest()
+  for await (const value of values) digest.add(value)
+  return digest
+}
+
+function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection, { at, isAsked }: Sighting): Ask {
+  const together: Ask['together'] = async (commands) => {
+    if (isHalted()) throw new KeyTrouble('the job was stopped in the middle of this key', 'skipped')
+    const all = await reach.paceOf(at).take(speed, commands.length, () => connection.pipeline(isAsked ? commands.flatMap((command) => [['ASKING'], command]) : commands))
+    const replies = isAsked ? all.filter((_, index) => index % 2 === 1) : all
+    for (const reply of replies) if (reply.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
+    return replies
+  }
+  return Object.assign(async (command: Command) => (await together([command]))[0]!, { together })
 }
 
 async function confirmType(ask: Ask, { key, type }: Sighting): Promise<void> {
@@ -68,10 +127,16 @@ async function confirmType(ask: Ask, { key, type }: Sighting): Promise<void> {
 async function* valuesOf(ask: Ask, { key, type, sizeBytes }: Sighting): AsyncGenerator<Value> {
   if (type === 'string') yield* stringValues(ask, key)
   else if (type === 'list') yield* listValues(ask, key)
-  else if (type === 'stream') yield* streamValues(ask, key, (sizeBytes ?? Infinity) <= PIECE_BYTES)
+  else if (type === 'stream') yield* streamValues(ask, key, sizeBytes)
   else if (SCANS.has(type)) yield* scannedValues(ask, key, type)
   else if ((sizeBytes ?? 0) > MOST_DUMP_BYTES) throw new KeyTrouble('a value of this type can only be read at once, and this one has more than 8 MB')
-  else yield { form: 'dump', bytes: bytesIn(await ask(['DUMP', key])) }
+  else yield await dumpOf(ask, key)
+}
+
+async function dumpOf(ask: Ask, key: Bytes): Promise<Value> {
+  const dump = await ask(['DUMP', key])
+  if (dump.type === 'nil') throw new KeyTrouble('', 'gone')
+  return { form: 'dump', bytes: bytesIn(dump) }
 }
 
 async function* stringValues(ask: Ask, key: Bytes): AsyncGenerator<Value> {
@@ -96,7 +161,7 @@ async function* scannedValues(ask: Ask, key: Bytes, type: string): AsyncGenerato
     const flat = listIn(items)
     let value = collectionOf(type, flat)
     try {
-      if (value.form === 'hash' && flat.length > 0 && asksFieldExpiry) value = withFieldExpiries(value.fields, await ask(fieldExpiryCommand(key, value.fields)))
+      if (value.form === 'hash' && flat.length > 0 && asksFieldExpiry) value = { form: 'hash', fields: withFieldExpiries(value.fields, await ask(fieldExpiryCommand(key, value.fields))) }
     } catch (error) {
       if (!(error instanceof KeyTrouble && isUnknownCommand(error.message))) throw error
       asksFieldExpiry = false

@@ -4,11 +4,17 @@ import type { Command } from './courier.ts'
 import { type Field, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 
-/** Sends one command about the key that is being read. @throws KeyTrouble for an error */
-export type Ask = (command: Command) => Promise<RespValue>
+/** Sends commands about the key that is being read. @throws KeyTrouble for an error */
+export interface Ask {
+  (command: Command): Promise<RespValue>
+  /** In one pipeline, so that other clients hardly get between them. */
+  together(commands: readonly Command[]): Promise<RespValue[]>
+}
 
 export const FIRST_COUNT = 16
 const MOST_COUNT = 2000
+/** The TTL of a key or field that doesn't exist. */
+const MISSING = '-2'
 
 export function itemsIn(reply: RespValue | undefined): readonly RespValue[] {
   return replyItems(reply) ?? senseless()
@@ -27,9 +33,11 @@ export function collectionOf(type: string, flat: readonly Bytes[]): Value {
   return type === 'zset' ? { form: 'zset', scored: pairsOf(flat) } : { form: type === 'set' ? 'set' : 'list', members: flat }
 }
 
-export function expiryIn(pttl: RespValue | undefined): number | undefined {
+/** @throws KeyTrouble if the key is gone */
+export function expiryIn(pttl: RespValue | undefined, answeredAtMs = Date.now()): number | undefined {
+  if (bytesIn(pttl) === MISSING) throw new KeyTrouble('', 'gone')
   const ttlMs = Number(bytesIn(pttl))
-  return ttlMs < 0 ? undefined : Date.now() + ttlMs
+  return ttlMs < 0 ? undefined : answeredAtMs + ttlMs
 }
 
 /** Fields of a hash can expire from Redis 7.4 and Valkey 9 on. */
@@ -37,14 +45,23 @@ export function fieldExpiryCommand(key: Bytes, fields: readonly Field[]): Comman
   return ['HPTTL', key, 'FIELDS', String(fields.length), ...fields.map(([name]) => name)]
 }
 
-export function withFieldExpiries(fields: readonly Field[], hpttl: RespValue | undefined): Value {
-  const expiries = itemsIn(hpttl).map(expiryIn)
-  return { form: 'hash', fields: fields.map(([name, value], index) => (expiries[index] === undefined ? [name, value] : [name, value, expiries[index]])) }
+/** Leaves out the fields that have expired or were deleted since they were read. */
+export function withFieldExpiries(fields: readonly Field[], hpttl: RespValue | undefined, answeredAtMs = Date.now()): Field[] {
+  const ttls = itemsIn(hpttl)
+  return fields.flatMap(([name, value], index): Field[] => {
+    if ((replyBytes(ttls[index]) ?? MISSING) === MISSING) return []
+    const expiresAtMs = expiryIn(ttls[index], answeredAtMs)
+    return [expiresAtMs === undefined ? [name, value] : [name, value, expiresAtMs]]
+  })
 }
 
 /** The node says so itself. A read-only connection doesn't even send such a command. */
 export function isUnknownCommand(failure: string | undefined): boolean {
   return /^ERR unknown command|this node does not know the command/.test(failure ?? '')
+}
+
+export function isUnavailable(failure: string | undefined): boolean {
+  return isUnknownCommand(failure) || /^NOPERM.* to run /.test(failure ?? '')
 }
 
 /** How many elements to ask for next, so that they make about one piece. */

@@ -23,7 +23,7 @@ function summaryOf({ report: { state, order, nodes, remarks, unlistedCount } }: 
   return [
     ['what', 'node', 'count', 'key', 'line', 'reason'],
     said('verdict', undefined, undefined, `${order.kind}: ${state}`),
-    ...remarks.map(({ text, node, detail }) => said('remark', node, undefined, detail === undefined ? text : `${text} ${detail}`)),
+    ...remarks.map(({ text, node, detail, keys = [] }) => said('remark', node, undefined, [text, ...(detail === undefined ? [] : [detail]), ...keys].join(' '))),
     ...nodes.flatMap(({ node, leftCount, ...tally }) => Object.entries({ ...tally, left: leftCount }).flatMap(([what, count]) => (count === undefined ? [] : [said(`total ${what}`, node, count)]))),
     ...(unlistedCount === 0 ? [] : [said('not listed', undefined, unlistedCount, 'the list holds 50,000 failures and 10,000 other keys')]),
   ]

@@ -12,6 +12,8 @@ const CHUNK_BYTES = 64 * 1024
  */
 export class Spool {
   sizeBytes = 0
+  /** Whether all of it has been read without a refusal. */
+  isReadable = false
   #handle: Promise<FileHandle> | undefined
   #isClosed = false
 
@@ -20,19 +22,20 @@ export class Spool {
     if (this.#isClosed) throw new BulkRefusal('the file has to be chosen again')
     await onDisk(tmpdir(), (await (this.#handle ??= openNameless())).appendFile(bytes))
     this.sizeBytes += bytes.length
+    this.isReadable = false
   }
 
   /** @param onRead gets the share that was read, from 0 to 1 */
-  async *chunks(onRead: (share: number) => void): AsyncGenerator<Buffer> {
+  async *chunks(onRead?: (share: number) => void): AsyncGenerator<Buffer> {
     for (let at = 0; at < this.sizeBytes;) {
       const handle = await this.#handle!
       const chunk = this.#isClosed ? undefined : await handle.read(Buffer.allocUnsafe(CHUNK_BYTES), 0, CHUNK_BYTES, at)
       if (chunk === undefined || chunk.bytesRead === 0) throw new BulkRefusal('the file has to be chosen again')
-      onRead(at / this.sizeBytes)
+      onRead?.(at / this.sizeBytes)
       at += chunk.bytesRead
       yield chunk.buffer.subarray(0, chunk.bytesRead)
     }
-    onRead(1)
+    onRead?.(1)
   }
 
   async close(): Promise<void> {

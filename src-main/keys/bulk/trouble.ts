@@ -9,6 +9,8 @@ export interface Result {
   readonly at?: NodeAddress | undefined
 }
 
+export const CHANGED = 'it changed while it was read'
+
 /** A job can't start or go on. The message is for the user. */
 export class BulkRefusal extends Error {
   override readonly name = 'BulkRefusal'

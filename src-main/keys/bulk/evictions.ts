@@ -1,0 +1,91 @@
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { formatAddress, sameAddress } from '../../explorer/address.ts'
+import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { NodeMemory } from './bulk-data.ts'
+import { type Command, unlessLost } from './courier.ts'
+import type { Job } from './job.ts'
+
+/** What a node doesn't say is undefined. */
+interface Counts {
+  readonly node: NodeLabel
+  readonly isAnswering: boolean
+  readonly evictedCount: number | undefined
+  readonly keyCount: number | undefined
+}
+
+export function memoryOfPrimaries(reach: Reach): Promise<NodeMemory[]> {
+  return Promise.all(reach.primaries.map(async (node) => {
+    const [info] = await ask(reach, node, [['INFO', 'memory']])
+    const fields = parseInfoFields(replyBytes(info) ?? '')
+    const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) => wholeIn(fields.get(name)))
+    const policy = /^[a-z-]{1,40}$/.exec(fields.get('maxmemory_policy') ?? '')?.[0]
+    if (mostBytes === undefined || usedBytes === undefined || policy === undefined) return { node, memory: undefined }
+    return { node, memory: { freeBytes: mostBytes === 0 ? undefined : Math.max(0, mostBytes - usedBytes + uncountedBytes), policy } }
+  }))
+}
+
+/** Notices keys that the target evicts to make room for those of a job. */
+export class EvictionWatch {
+  readonly #job: Job
+  readonly #before: readonly Counts[]
+
+  private constructor(job: Job, before: readonly Counts[]) {
+    this.#job = job
+    this.#before = before
+  }
+
+  static async begin(job: Job): Promise<EvictionWatch> {
+    const { reach } = job.writer
+    return new EvictionWatch(job, await Promise.all(reach.primaries.map((node) => countsAt(reach, node))))
+  }
+
+  /** Without INFO, only the number of keys can show evictions. */
+  get countsKeys(): boolean {
+    return this.#before.some(({ isAnswering, evictedCount }) => isAnswering && evictedCount === undefined)
+  }
+
+  /** @param addedCount by how many keys the job has made the target grow, if `countsKeys` */
+  async end(addedCount: number): Promise<void> {
+    const { reach, answeredNodes } = this.#job.writer
+    if (reach.isClosed || answeredNodes.length === 0) return
+    const nodes = new Map([...this.#before.map(({ node }) => node), ...answeredNodes].map((node) => [formatAddress(node), node]))
+    const after = await Promise.all([...nodes.values()].map((node) => countsAt(reach, node)))
+    // A node that no longer answers is reported as one that has failed.
+    const evictedCounts = after.filter(({ node, isAnswering }) => isAnswering && answeredNodes.some((each) => sameAddress(each, node))).map((now) => this.#remarkOnEvictions(now))
+    if (!evictedCounts.includes(undefined)) return
+    const missingCount = this.countsKeys ? keyCountOf(this.#before) + addedCount - keyCountOf(after) : NaN
+    if (Number.isNaN(missingCount)) return this.#job.remark({ text: 'It could not be checked whether the target evicted other keys, since INFO did not tell.', isGap: true })
+    this.#job.remark({ text: 'INFO did not tell whether the target evicted other keys, so only their number was compared.', isGap: false })
+    this.#job.findings.add('fewerKeys', undefined, Math.max(0, missingCount))
+  }
+
+  /** @returns undefined if nobody knows, as after CONFIG RESETSTAT */
+  #remarkOnEvictions({ node, evictedCount }: Counts): number | undefined {
+    if (evictedCount === 0) return 0
+    const before = this.#before.find((each) => sameAddress(each.node, node))?.evictedCount
+    if (evictedCount === undefined || before === undefined || evictedCount < before) return undefined
+    if (evictedCount > before) this.#job.remark({ text: `Keys that this primary evicted during the job, since its memory was full: ${(evictedCount - before).toLocaleString('en-US')}.`, node, isGap: true })
+    return evictedCount - before
+  }
+}
+
+async function countsAt(reach: Reach, node: NodeLabel): Promise<Counts> {
+  const [info, size] = await ask(reach, node, [['INFO', 'stats'], ['DBSIZE']])
+  return { node, isAnswering: info !== undefined, evictedCount: wholeIn(parseInfoFields(replyBytes(info) ?? '').get('evicted_keys')), keyCount: wholeIn(replyBytes(size)) }
+}
+
+/** @returns NaN if a node doesn't say */
+function keyCountOf(counts: readonly Counts[]): number {
+  return counts.reduce((sum, { keyCount = NaN }) => sum + keyCount, 0)
+}
+
+/** @returns nothing if the node doesn't answer */
+async function ask(reach: Reach, node: NodeLabel, commands: readonly Command[]): Promise<RespValue[]> {
+  return (await unlessLost(reach.sharedTo(node).then((connection) => connection.pipeline(commands)))) ?? []
+}
+
+function wholeIn(text: string | undefined): number | undefined {
+  return /^\d+$/.test(text ?? '') ? Number(text) : undefined
+}

@@ -1,0 +1,86 @@
+import Papa from 'papaparse'
+import { asciiLower, asciiTrim } from '../../engine/ascii.ts'
+import { bytesFromText } from '../../engine/text.ts'
+import { exactText } from '../../explorer/exact-text.ts'
+import type { TableColumns } from './bulk-data.ts'
+import { BulkRefusal } from './trouble.ts'
+
+export type Column = 'key' | 'value' | 'type' | 'ttl' | 'note'
+
+export interface Header {
+  readonly line: number
+  readonly delimiter: string
+  readonly newline: '\n' | '\r'
+  readonly cells: readonly string[]
+  readonly columns: ReadonlyMap<Column, number>
+  /** Whether it has the columns of an export, which a spreadsheet may have saved again. */
+  readonly isExport: boolean
+}
+
+const NAMES: readonly (readonly [Column, RegExp])[] = [
+  ['key', /^(redis[ _-]?)?keys?([ _-]?names?)?$|^键(名称?)?$/], ['value', /^values?$|^值$/], ['type', /^type$|^类型$/],
+  ['ttl', /^(ttl|expiry|expires?)([ _-]?\(?(s|secs?|seconds)\)?)?$|^过期时间$/], ['note', /^note$/],
+]
+/** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
+const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
+  [
+    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|ablauf|过期|到期|失效|有效期|生存|存活|超时/,
+    'an expiry', 'give the seconds that are left in a column named "ttl"',
+  ],
+  [/\b(hash ?)?fields?(names?)?\b|\b(sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
+  [/types?\b|\b(kind|typ)\b|类型/, 'a type', 'name it "type"'],
+  [/\b(redis)?db(index|num|number|id|no)?\b|data ?base|数据库|^库/, 'a database', 'make a file for each database and import it there'],
+]
+/** Files that have no header since they are no such table. */
+const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [
+  [/^[0-9a-f]*[,;\t](?:[0-9a-f]{2}){12,}(?:[,;\t]-?\d+)?\r?$/im, 'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it'],
+  [/^(?:\*\d+\r?\n\$\d|(?:SET|SETEX|MSET|HM?SET|[LR]PUSH|[SZX]ADD|JSON\.SET|RESTORE|SELECT) [^ ])/im, 'this file is a list of commands, not a table; run it with: npx slotscope cli -c -h HOST -p PORT < FILE'],
+]
+const DELIMITERS = [',', ';', '\t', '|']
+const MOST_LINES_ABOVE = 20
+const MOST_NAME_CHARS = 40
+const MOST_SHOWN_COLUMNS = 50
+
+/** @param head the first lines of a file @throws BulkRefusal */
+export function headerIn(head: string): Header {
+  const lines = head.split(/(?<=\n|\r(?!\n))/, MOST_LINES_ABOVE)
+  for (const [index, text] of lines.entries()) {
+    for (const delimiter of DELIMITERS) {
+      const cells = Papa.parse<string[]>(text.replace(/[\r\n]+$/, ''), { delimiter }).data[0] ?? []
+      const isExport = ['slot', 'node'].every((name) => cells.map(nameOf).includes(name)) && cells.map(columnOf).includes('type')
+      const named = cells.map(columnOf).flatMap((column, at) => (column === undefined || (column === 'note' && !isExport) ? [] : [[column, at] as const]))
+      const columns = new Map(named)
+      if (!columns.has('key') || !columns.has('value')) continue
+      if (columns.size < named.length) throw new BulkRefusal(`two columns in line ${index + 1} have the same meaning; remove one of them`)
+      cells.filter((cell) => columnOf(cell) === undefined).forEach(refuseTelling)
+      return { line: index + 1, delimiter, newline: text.endsWith('\r') ? '\r' : '\n', cells, columns, isExport }
+    }
+  }
+  throw new BulkRefusal(OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ?? 'this file has no header with the columns "key" and "value"; add one as its first line')
+}
+
+export function columnsOf({ cells, columns }: Header): TableColumns {
+  const used = [...columns.values()]
+  const names = cells.map((cell, at) => (asciiTrim(cell) === '' ? `#${at + 1}` : shown(cell)))
+  const ignored = names.filter((_, at) => !used.includes(at))
+  return { used: names.filter((_, at) => used.includes(at)), ignored: ignored.length > MOST_SHOWN_COLUMNS ? [...ignored.slice(0, MOST_SHOWN_COLUMNS), '…'] : ignored }
+}
+
+function refuseTelling(cell: string): void {
+  const words = asciiLower(cell.normalize('NFKC').replace(/(?<=[a-z])(?=[A-Z])/g, ' ')).replace(/[^\p{L}]+/gu, ' ')
+  const [, what, advice] = TELLING.find(([pattern]) => pattern.test(words)) ?? []
+  if (what !== undefined) throw new BulkRefusal(`the column "${shown(cell)}" looks like ${what}, but would be ignored; ${advice}, or remove the column`)
+}
+
+function shown(cell: string): string {
+  return exactText(bytesFromText([...asciiTrim(cell)].slice(0, MOST_NAME_CHARS).join('')))
+}
+
+function nameOf(cell: string): string {
+  return asciiLower(asciiTrim(cell.normalize('NFKC'))).replace(/^"(.*)"$/, '$1')
+}
+
+function columnOf(cell: string): Column | undefined {
+  const name = nameOf(cell)
+  return NAMES.find(([, pattern]) => pattern.test(name))?.[0]
+}

@@ -1,0 +1,8 @@
+import type { BulkMemoryAnswers } from '../contract/bulk.ts'
+import { memoryOfPrimaries } from '../keys/bulk/evictions.ts'
+import type { CallTable } from './call-table.ts'
+import type { Grounds } from './grounds.ts'
+
+export function bulkMemoryCalls({ connections }: Grounds): CallTable<keyof BulkMemoryAnswers> {
+  return { 'bulk.memory': ({ connectionId }) => memoryOfPrimaries(connections.get(connectionId).reach) }
+}
