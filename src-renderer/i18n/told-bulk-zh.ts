@@ -2,7 +2,43 @@ import type { Rule } from './told-rules.ts'
 
 const DISK: Readonly<Record<string, string>> = { 'the disk is full': '磁盘已满', 'Permission denied': '权限不足', 'its folder does not exist': '所在的文件夹不存在' }
 
+/** What is counted, by how its sentence begins. */
+const COUNTED: readonly (readonly [string, string])[] = [
+  ['Keys that this primary evicted during the job', '这个主节点因内存已满而在任务期间淘汰的键'],
+  ['Keys that were evicted or deleted after', '写入后被淘汰或删除的键'],
+  ['Keys that had another type, length or expiry', '复查时类型、长度或过期时间不符的键'],
+  ['Keys that were written, but could not', '已写入但无法复查的键'],
+  ['Keys that are missing in the target’s count', '目标比应有数量少的键（被淘汰、过期或删除）'],
+  ['Keys that an import would not find', '导入时在保存的文件中会找不到的键'],
+  ['Keys that were not copied, since their names', '因键名与前缀不符而没有复制的键'],
+  ['Lines that repeat an earlier key', '与前面的键重复的行（只保留其中一个值）'],
+  ['Pending entries of streams that were left out', '因消息已被删除而省略的待处理条目'],
+  ['Entries released by XNACK', '因目标没有 XNACK 而归入消费者 "" 的已释放条目'],
+  ['Streams that lost their IDMP settings', '因目标没有 XCFGSET 而丢失 IDMP 设置的流'],
+  ['IDMP ids of streams', '因没有命令可以读取而省略的 IDMP 标识'],
+  ['Consumers of streams whose idle time', '空闲时间重新计算的消费者'],
+  ['Streams without their counters', '因目标不支持而没有保留已添加和已读取条目计数的流'],
+  ['Keys that had expired, and', '已过期而没有写入的键'],
+  ['Fields of hashes that had expired', '已过期而没有写入的哈希字段'],
+  ['Keys whose TTL counts from', 'TTL 从导入时算起的键'],
+  ['Names that begin or end with a blank', '以空白开头或结尾的键名（空白会保留）'],
+  ['Rows with a name or value in quotes', '键名或值带引号的行（引号会保留）'],
+  ['Rows that repeat the header', '与表头相同而跳过的行'],
+]
+
+const COLUMNS: Readonly<Record<string, string>> = {
+  'an expiry': '像是过期时间，但会被忽略。请在名为“ttl”的列中给出剩余的秒数',
+  'a field or member': '像是字段或成员，但会被忽略。请让每个键只占一行，加上“type”列，值写成 [["field","value"]] 的形式',
+  'a type': '像是类型，但会被忽略。请把它改名为“type”',
+  'a database': '像是数据库，但会被忽略。请为每个数据库各建一个不含此列的文件，分别导入',
+}
+
 const OF_JOBS: readonly Rule[] = [
+  ...COUNTED.map(([start, words]): Rule => [new RegExp(`^${start}.*: ([\\d,]+)\\.$`), (count) => `${words}：${count}。`]),
+  [/^It could not be checked whether the target evicted.*$/, 'INFO 没有给出信息，无法检查目标是否淘汰了其他键。'],
+  [/^INFO did not tell whether the target evicted.*$/, 'INFO 没有给出目标是否淘汰了其他键，因此只比较了键的数量。'],
+  [/^These columns were ignored: (.+)$/, (names) => `以下列被忽略：${names}`],
+  [/^The file does not say when it was made.*$/, '文件没有记录生成时间，因此无法从现在起重新计算过期时间。'],
   [/^This primary was not scanned to its end.*$/, '这个主节点没有扫描完，上面可能还有这样的键。'],
   [/^This primary could not be checked afterwards.*$/, '事后无法复查这个主节点，已删除的键可能随它或它的副本重新出现。'],
   [/^This primary failed or was replaced during the job.*$/, '这个主节点在任务期间发生故障或被取代，它已确认的写入可能丢失。'],
@@ -10,7 +46,7 @@ const OF_JOBS: readonly Rule[] = [
   [/^Some slots have no primary, so nobody could be asked.*$/, '有些槽没有主节点，无法查询其中的键。'],
   [/^Slots were moving, so the scan may have missed keys\.$/, '有槽正在迁移，扫描可能漏掉了一些键。'],
   [/^A last scan found keys that still match\.$/, '最后一次扫描发现仍有匹配的键。'],
-  [/^There were too many keys to remember them all.*$/, '键太多，无法全部记住，扫描重复返回的键可能被计数两次。'],
+  [/^There were too many keys to remember them all.*$/, '键太多，无法全部记住，重复出现的键可能被计数两次。'],
   [/^Scripts are not allowed here, so type and expiry.*$/, '这里不允许脚本，因此类型和过期时间是在更改每个键之前片刻检查的。'],
   [/^DUMP and RESTORE don’t work between these servers.*$/, '这些服务器之间无法使用 DUMP 和 RESTORE，因此值是逐个元素复制的。'],
   [/^The connection was made read-only\.$/, '连接已被设为只读。'],
@@ -23,6 +59,13 @@ const OF_JOBS: readonly Rule[] = [
 ]
 
 const OF_KEYS: readonly Rule[] = [
+  [/^(\d+) of its entries were trimmed or deleted.*$/, (count) => `它有 ${count} 个条目在读到之前已被裁剪或删除`],
+  [/^it is on a node that does not serve its slot.*$/, '它所在的节点不负责它的槽，因此无法读取'],
+  [/^it was written, but was gone when it was read back$/, '已写入，但复查时已不存在'],
+  [/^it had another (type|expiry) when it was read back$/, (what) => `复查时它的${what === 'type' ? '类型' : '过期时间'}不符`],
+  [/^its length was (\d+) instead of (\d+) when.*$/, (found, written) => `复查时它的长度是 ${found}，而不是 ${written}`],
+  [/^some of its fields expire, which the target.*$/, '它的部分字段有过期时间，而目标不支持（需要 Redis 7.4 或 Valkey 9）'],
+  [/^this user may write neither slotscope:draft.*$/, '它的值需要先在别处构建，而此用户既不能写入 slotscope:draft:*，也不能写入以此键名开头的键'],
   [/^the scan did not meet it.*$/, '扫描时没有遇到它，可能是之后写入的'],
   [/^it was deleted but is there again.*$/, '已删除但再次出现：有客户端写入了它，或仍保有它的副本接替了主节点'],
   [/^it has no expiry, or is gone$/, '它没有过期时间，或已不存在'],
@@ -42,6 +85,14 @@ const OF_KEYS: readonly Rule[] = [
 ]
 
 const OF_FILES: readonly Rule[] = [
+  [/^the column "(.*)" looks like (an expiry|a field or member|a type|a database), but.*$/, (name, what) => `列“${name}”${COLUMNS[what]}，或删去此列。`],
+  [/^this file holds keys and DUMP payloads in hex.*$/, '文件中是十六进制的键和 DUMP 数据，一些其他的 Redis 图形工具这样导出。请用生成它的工具导入。'],
+  [/^this file is a list of commands, not a table; run it with: (.+)$/, (line) => `这是命令列表，不是表格。请这样运行它：${line}`],
+  [/^its ttl looks like a Unix time.*$/, 'ttl 像是 Unix 时间，而它应当是键剩余的秒数'],
+  [/^its expiry is not a Unix time in milliseconds.*$/, '过期时间不是以毫秒计的 Unix 时间（如 1900000000000）'],
+  [/^it has a field or member twice.*$/, '同一个字段或成员出现两次，且值不同'],
+  [/^it repeats the header$/, '这一行与表头相同'],
+  [/^a later line has the same key$/, '后面有一行的键与它相同'],
   [/^the file has to be chosen again$/, '请重新选择文件。'],
   [/^The file is cut off: the end of the export is missing\.$/, '文件被截断：缺少导出的结尾。'],
   [/^The export that made this file was incomplete\.$/, '生成此文件的那次导出没有全部完成。'],
@@ -58,7 +109,7 @@ const OF_FILES: readonly Rule[] = [
   [/^line (\d+) is longer than 16 MB$/, (line) => `第 ${line} 行超过 16 MB。`],
   [/^the row at line (\d+) is longer than 2 MB.*$/, (line) => `从第 ${line} 行开始的记录超过 2 MB，可能缺少结束的引号。`],
   [/^its field "(.*)" is missing, wrong or unknown$/, (name) => `字段“${name}”缺失、有误或未知`],
-  [/^its value does not have the form of a (\w+)$/, (type) => `值不符合 ${type} 的格式`],
+  [/^its value does not have the form of a (\w+): (.+)$/, (type, form) => `值不符合 ${type} 的格式：${form}`],
   [/^its type is unknown$/, '类型未知'],
   [/^its value has no elements$/, '值中没有元素'],
   [/^a part of its value is missing in the file$/, '文件中缺少它的部分值'],

@@ -1,14 +1,14 @@
-import type { BulkOrder, BulkPreview, JobReport, Problem } from '../../src-main/contract/bulk.ts'
+import type { BulkOrder, BulkPreview, JobReport, NodeMemory, Problem } from '../../src-main/contract/bulk.ts'
 import type { ErrorCode, Result } from '../../src-main/contract/errors.ts'
 import type { KeyFilter } from '../../src-main/contract/model.ts'
 import { formatCount } from '../model/quantities.ts'
+import type { KeyspaceAddress } from './connections.svelte.ts'
 import type { Surroundings } from './surroundings.ts'
 
 const UPLOAD_BYTES = 512 * 1024
 
 /** What the dialog is open for. */
-export interface Proposal {
-  readonly connectionId: string
+export interface Proposal extends KeyspaceAddress {
   readonly order: BulkOrder
   readonly file?: File | undefined
 }
@@ -56,11 +56,11 @@ export class Bulk {
       copy: { kind: 'copy', filter, targetId: connectionId, oldPrefix: '', newPrefix: '', replaces: false },
       export: { kind: 'export', filter, format: 'jsonl', path: '' },
     } as const
-    void this.#open({ connectionId, order: orders[kind] })
+    void this.#open({ ...this.around.connections.addressOf(connectionId), order: orders[kind] })
   }
 
   proposeImport(connectionId: string, file: File): void {
-    void this.#open({ connectionId, order: { kind: 'import', fileName: file.name, replaces: false }, file })
+    void this.#open({ ...this.around.connections.addressOf(connectionId), order: { kind: 'import', fileName: file.name, replaces: false }, file })
   }
 
   /** After a reload, the page no longer has the file of an import. */
@@ -68,8 +68,8 @@ export class Bulk {
     return order.kind !== 'import' || this.#files.some((each) => each.jobId === jobId)
   }
 
-  proposeAgain({ jobId, connectionId, order }: JobReport): void {
-    void this.#open({ connectionId, order: order.kind === 'export' ? { ...order, path: '' } : order, file: this.#files.find((each) => each.jobId === jobId)?.file })
+  proposeAgain({ jobId, connectionId, keyspace, order }: JobReport): void {
+    void this.#open({ connectionId, keyspace, order: order.kind === 'export' ? { ...order, path: '' } : order, file: this.#files.find((each) => each.jobId === jobId)?.file })
   }
 
   dismiss(): void {
@@ -83,7 +83,7 @@ export class Bulk {
     const { proposal } = this
     if (proposal === undefined || this.isStarting) return false
     this.isStarting = true
-    const result = await this.around.bridge.call('bulk.start', { connectionId: proposal.connectionId, order, speed: this.around.settings.scanSpeed })
+    const result = await this.around.bridge.call('bulk.start', { connectionId: proposal.connectionId, keyspace: proposal.keyspace, order, speed: this.around.settings.scanSpeed })
     this.isStarting = false
     this.failure = result.ok ? undefined : result
     if (!result.ok) return false
@@ -107,6 +107,12 @@ export class Bulk {
     return this.#valueOf(await this.around.bridge.call('bulk.problems', { jobId })) ?? []
   }
 
+  /** A keyspace that can't be asked has no figures. Starting a job there says why. */
+  async memoryOf({ connectionId, keyspace }: KeyspaceAddress): Promise<readonly NodeMemory[]> {
+    const result = await this.around.bridge.call('bulk.memory', { connectionId, keyspace })
+    return result.ok ? result.value : []
+  }
+
   /** The whole report as CSV. */
   async reportOf({ jobId }: JobReport): Promise<string | undefined> {
     let text = ''
@@ -122,10 +128,10 @@ export class Bulk {
   async #open(proposal: Proposal): Promise<void> {
     this.#close()
     this.proposal = proposal
-    const { connectionId, order, file } = proposal
+    const { connectionId, keyspace, order, file } = proposal
     if (file !== undefined && !(await this.#send(file, proposal))) return
     const filter = order.kind === 'import' ? undefined : order.filter
-    const result = await this.around.bridge.call('bulk.preview', { previewId: String(this.#previewCount), connectionId, filter, speed: this.around.settings.scanSpeed })
+    const result = await this.around.bridge.call('bulk.preview', { previewId: String(this.#previewCount), connectionId, keyspace, filter, speed: this.around.settings.scanSpeed })
     if (!result.ok && this.proposal === proposal) this.failure = result
   }
 

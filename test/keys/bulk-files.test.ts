@@ -18,7 +18,8 @@ async function read(file: string | Buffer, chunkBytes = 64 * 1024): Promise<stri
   for await (const items of itemsOfFile(chunks)) {
     for (const item of items) {
       if ('piece' in item) said.push(textFromBytes(`${item.line} ${item.piece.key}=${'bytes' in item.piece.value ? item.piece.value.bytes : item.piece.value.form}`))
-      else said.push('flaw' in item ? item.flaw : `${item.line}: ${item.bad}`)
+      else if ('flaw' in item) said.push(item.flaw)
+      else if ('line' in item) said.push(`${item.line}: ${'bad' in item ? item.bad : 'header'}`)
     }
   }
   return said
@@ -59,7 +60,7 @@ describe('a table to import', () => {
   it('has each bad line named by its number', async () => {
     expect(await read('key,type,ttl,value\na,,,1,2\n,,,x\nb\nc,,1.000,x\nd,hash,,{\ne,hash,,[1]\nf,Set,60,"[""m""]"\ng,,,"open\nh,,,1\n')).toEqual([
       expect.stringMatching(/^2: it has more cells/), '3: it has no key', '4: it has no cell for the value', expect.stringMatching(/^5: its ttl/), expect.stringMatching(/^6: .*not JSON/),
-      '7: its value does not have the form of a hash', '8 f=set', '9: its quotes do not match, so nothing was read up to line 10',
+      '7: its value does not have the form of a hash: [["field","value"]]', '8 f=set', '9: its quotes do not match, so nothing was read up to line 10',
     ])
   })
 
@@ -93,6 +94,6 @@ describe('JSON Lines to import', () => {
   })
 
   it('have no field that is passed over in silence', async () => {
-    expect(await read('{"key":"a","value":"1","ttl":5}\n{"key":"b","value":1}\n[1]\n')).toEqual(['1: its field "ttl" is missing, wrong or unknown', '2: its value does not have the form of a string', '3: it is not one JSON object'])
+    expect(await read('{"key":"a","value":"1","ttl":5}\n{"key":"b","value":1}\n[1]\n')).toEqual(['1: its field "ttl" is missing, wrong or unknown', '2: its value does not have the form of a string: "text"', '3: it is not one JSON object'])
   })
 })

@@ -1,4 +1,4 @@
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Keyspace, NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 
 export type ExportFormat = 'jsonl' | 'csv'
@@ -8,7 +8,7 @@ export type BulkOrder =
   | { readonly kind: 'delete'; readonly filter: KeyFilter }
   /** Without `seconds` the expiry is removed. */
   | { readonly kind: 'expire'; readonly filter: KeyFilter; readonly seconds?: number | undefined }
-  | { readonly kind: 'copy'; readonly filter: KeyFilter; readonly targetId: string; readonly oldPrefix: string; readonly newPrefix: string; readonly replaces: boolean }
+  | { readonly kind: 'copy'; readonly filter: KeyFilter; readonly targetId: string; readonly targetKeyspace?: Keyspace | undefined; readonly oldPrefix: string; readonly newPrefix: string; readonly replaces: boolean }
   | { readonly kind: 'export'; readonly filter: KeyFilter; readonly format: ExportFormat; readonly path: string }
   /** `restartsExpiries`: each key gets the time that it had left at the export, instead of the time of expiry that is in the file. */
   | { readonly kind: 'import'; readonly fileName: string; readonly replaces: boolean; readonly restartsExpiries?: boolean | undefined }
@@ -51,9 +51,11 @@ export interface JobReport {
   readonly jobId: string
   readonly connectionId: string
   readonly connectionName: string
+  readonly keyspace: Keyspace
   readonly order: BulkOrder
   /** The name of the connection that a copy goes to. */
   readonly targetName: string | undefined
+  readonly targetKeyspace: Keyspace | undefined
   readonly state: 'working' | 'checking' | 'stopping' | 'complete' | 'incomplete' | 'stopped'
   readonly startedAtMs: number
   readonly endedAtMs: number | undefined

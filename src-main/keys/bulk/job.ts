@@ -19,6 +19,8 @@ export interface JobOptions {
   /** Where the job writes; undefined for an export. */
   readonly target: Reach | undefined
   readonly targetName?: string | undefined
+  /** Adds remarks before an export writes its verdict. */
+  readonly afterScan?: ((job: Job) => Promise<void>) | undefined
 }
 
 /** The job has waited for a failed shard once already. */
@@ -62,11 +64,12 @@ export class Job {
   }
 
   get report(): JobReport {
-    const { jobId, ledger, saved, options: { connectionId, connectionName, order, targetName } } = this
+    const { jobId, ledger, saved, options: { connectionId, connectionName, order, source, target, targetName } } = this
     const walk = this.#walk?.progress ?? this.#lastWalk
     const doneShare = this.checkedShare ?? (walk === undefined ? this.fileShare : this.#doneShareOf(walk))
     return {
-      jobId, connectionId, connectionName, order, targetName, state: this.#state, startedAtMs: this.#startedAtMs, endedAtMs: this.#endedAtMs, doneShare, total: ledger.total,
+      jobId, connectionId, connectionName, keyspace: source.keyspace, order, targetName, targetKeyspace: target?.keyspace,
+      state: this.#state, startedAtMs: this.#startedAtMs, endedAtMs: this.#endedAtMs, doneShare, total: ledger.total,
       nodes: this.#nodes(walk), walk, remarks: [...this.#remarks, ...this.findings.remarks], listedCount: ledger.listedCount, unlistedCount: ledger.unlistedCount, saved,
     }
   }
@@ -109,6 +112,7 @@ export class Job {
     const first = await this.#walkOnce({ filter, onKeys })
     const last = first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done') ? await this.#walkOnce({ filter, onKeys }) : first
     this.#remarkOnShards(last, 'This primary was not scanned to its end, so it may have more such keys.')
+    await this.options.afterScan?.(this)
     return last
   }
 
@@ -145,11 +149,12 @@ export class Job {
     }
   }
 
-  #remarkOnShards({ shards, unservedSlotCount }: WalkProgress, ofFailed: string): void {
+  #remarkOnShards({ shards, unservedSlotCount, forbiddenCount }: WalkProgress, ofFailed: string): void {
     for (const { node, state, failure, restartCount } of shards) {
       if (state === 'failed' || (state === 'stopped' && !this.#isStopped)) this.remark({ text: ofFailed, node, detail: failure, isGap: true })
       else if (restartCount > 0) this.remark({ text: 'The scan of this shard began anew here, after a failover or a broken connection.', node, detail: failure, isGap: false })
     }
+    if (forbiddenCount > 0) this.remark({ text: `Keys that this user may not read were left out: ${forbiddenCount}.`, isGap: true })
     if (unservedSlotCount > 0 || this.options.source.primaries.length === 0) this.remark({ text: 'Some slots have no primary, so nobody could be asked for their keys.', isGap: true })
   }
 

@@ -1,6 +1,6 @@
 import { formatAddress } from '../../explorer/address.ts'
 import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../explorer/csv-text.ts'
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Keyspace, NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { Job } from './job.ts'
 
 const ROWS_AT_ONCE = 2000
@@ -18,15 +18,21 @@ export function reportTable(job: Job, from: number): { text: string; next: numbe
   return { text, next: next < job.ledger.listedCount ? next : undefined }
 }
 
-function summaryOf({ report: { state, order, nodes, remarks, unlistedCount } }: Job): Cell[][] {
+function summaryOf({ report: { state, order, keyspace, targetKeyspace, nodes, remarks, unlistedCount } }: Job): Cell[][] {
   const said = (what: string, node: NodeLabel | undefined, count: number | undefined, reason?: string): Cell[] => [what, addressOf(node), count, undefined, undefined, reason]
   return [
     ['what', 'node', 'count', 'key', 'line', 'reason'],
     said('verdict', undefined, undefined, `${order.kind}: ${state}`),
+    ...(order.kind === 'import' ? [] : [said('source', undefined, undefined, nameOf(keyspace))]),
+    ...(order.kind === 'copy' || order.kind === 'import' ? [said('target', undefined, undefined, nameOf(targetKeyspace!))] : []),
     ...remarks.map(({ text, node, detail, keys = [] }) => said('remark', node, undefined, [text, ...(detail === undefined ? [] : [detail]), ...keys].join(' '))),
     ...nodes.flatMap(({ node, leftCount, ...tally }) => Object.entries({ ...tally, left: leftCount }).flatMap(([what, count]) => (count === undefined ? [] : [said(`total ${what}`, node, count)]))),
     ...(unlistedCount === 0 ? [] : [said('not listed', undefined, unlistedCount, 'the list holds 50,000 failures and 10,000 other keys')]),
   ]
+}
+
+function nameOf({ db, group }: Keyspace): string {
+  return group === undefined ? `database ${db}` : `group ${group}, database ${db}`
 }
 
 function addressOf(node: NodeLabel | undefined): Cell {

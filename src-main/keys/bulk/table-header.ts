@@ -29,7 +29,7 @@ const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   ],
   [/\b(hash ?)?fields?(names?)?\b|\b(sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
   [/types?\b|\b(kind|typ)\b|类型/, 'a type', 'name it "type"'],
-  [/\b(redis)?db(index|num|number|id|no)?\b|data ?base|数据库|^库/, 'a database', 'make a file for each database and import it there'],
+  [/\b(redis)?db(index|num|number|id|no)?\b|data ?base|数据库|^库/, 'a database', 'make a file without it for each database and import that there'],
 ]
 /** Files that have no header since they are no such table. */
 const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [

@@ -2,7 +2,6 @@
   import type { JobReport } from '../../../src-main/contract/bulk.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
-  import NodeTag from '../../components/NodeTag.svelte'
   import { saveTextFile } from '../../components/save-text-file.ts'
   import { formatBytes, formatClock, formatDuration, formatExactly } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -11,6 +10,7 @@
   import WalkStrip from '../keys/WalkStrip.svelte'
   import JobProblems from './JobProblems.svelte'
   import JobTally from './JobTally.svelte'
+  import RemarkList from './RemarkList.svelte'
 
   /** `isElsewhere`: it ran on another connection than the one that is shown. */
   const { job, isElsewhere }: { job: JobReport; isElsewhere: boolean } = $props()
@@ -20,11 +20,12 @@
   const id = $props.id()
   const { order, saved } = $derived(job)
   const started = $derived(formatClock(job.startedAtMs).slice(0, 8))
+  const { sourceName } = $derived(app.messages.keys.keyspace)
   const details = $derived([
+    sourceName(job.connectionName, job.keyspace.db, job.keyspace.group),
     order.kind === 'expire' && (order.seconds === undefined ? text.expiresNever : text.expiresIn(formatExactly(order.seconds * 1000))),
-    order.kind === 'copy' && text.copiedTo(job.targetName ?? ''),
+    order.kind === 'copy' && text.copiedTo(sourceName(job.targetName ?? '', job.targetKeyspace?.db ?? 0, job.targetKeyspace?.group)),
     'replaces' in order && order.replaces && text.replacing,
-    isElsewhere && job.connectionName,
     started,
     job.endedAtMs !== undefined && formatDuration(job.endedAtMs - job.startedAtMs),
   ].filter((words) => words !== false))
@@ -58,12 +59,7 @@
     {#if job.walk !== undefined}<WalkStrip progress={job.walk} />{/if}
   {/if}
   {#if job.remarks.length > 0 || job.state === 'stopped'}
-    <ul data-testid="bulk-remarks">
-      {#each job.remarks as { text: words, node, detail, isGap }, at (at)}
-        <li class:gap={isGap}>{#if node !== undefined}<NodeTag {node} /> ·{/if} {app.messages.told(words)} {#if detail !== undefined}<span class="detail">{app.messages.told(detail)}</span>{/if}</li>
-      {/each}
-      {#if job.state === 'stopped'}<li>{text.stoppedHint}</li>{/if}
-    </ul>
+    <RemarkList remarks={job.state === 'stopped' ? [...job.remarks, { text: text.stoppedHint, isGap: false }] : job.remarks} testId="bulk-remarks" />
   {/if}
   <JobTally {job} />
   {#if saved !== undefined}
@@ -101,8 +97,7 @@
     font-size: var(--text-large);
   }
 
-  p,
-  li {
+  p {
     color: var(--ink-soft);
     font-size: var(--text-small);
     overflow-wrap: anywhere;
@@ -135,25 +130,5 @@
   progress {
     width: 100%;
     accent-color: var(--accent);
-  }
-
-  ul {
-    display: grid;
-    gap: var(--space-1);
-  }
-
-  li {
-    padding-left: var(--space-2);
-    border-left: 3px solid var(--line-strong);
-  }
-
-  .gap {
-    border-color: var(--bad);
-    color: var(--ink);
-  }
-
-  .detail {
-    display: block;
-    color: var(--ink-soft);
   }
 </style>

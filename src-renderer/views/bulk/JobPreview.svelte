@@ -4,6 +4,7 @@
   import { getApp } from '../../state/app.svelte.ts'
   import FilterWords from '../keys/FilterWords.svelte'
   import WalkStrip from '../keys/WalkStrip.svelte'
+  import RemarkList from './RemarkList.svelte'
 
   const { order }: { order: BulkOrder } = $props()
   const app = getApp()
@@ -32,6 +33,14 @@
       {#each preview?.names ?? [] as name (name)}<li class="truncate" title={name}><bdi>{name}</bdi></li>{/each}
     </ul>
   {/if}
+  {#if file?.columns !== undefined && file.refusal === undefined}
+    <dl data-testid="bulk-columns">
+      <dt>{text.usedColumns}</dt>
+      <dd>{#each file.columns.used as name, at (at)}<code><bdi>{name}</bdi></code>{/each}</dd>
+      <dt>{text.ignoredColumns}</dt>
+      <dd>{#each file.columns.ignored as name, at (at)}<code><bdi>{name}</bdi></code>{:else}{text.noColumns}{/each}</dd>
+    </dl>
+  {/if}
   {#if order.kind !== 'import' && preview?.isOver === false}<p class="hint">{text.needNotWait}</p>{/if}
   <div role="status" class="troubles" data-testid="bulk-file-troubles">
     {#if file?.refusal !== undefined}
@@ -40,6 +49,7 @@
       {#if file.flaw !== undefined}<p class="problem">{app.messages.told(file.flaw)}</p>{/if}
       {#if file.badCount > 0}<p class="problem">{text.badLines(formatCount(file.badCount))}</p>{/if}
       {#each file.firstBad as { line, reason }, at (at)}<p class="hint">{text.line(formatCount(line))} · {app.messages.told(reason)}</p>{/each}
+      {#if file.remarks.length > 0}<RemarkList remarks={file.remarks} testId="bulk-file-remarks" />{/if}
     {/if}
   </div>
 </div>
@@ -87,7 +97,31 @@
     font-size: var(--text-small);
   }
 
-  .troubles:has(p) {
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0 var(--space-3);
+    margin: 0;
+    font-size: var(--text-small);
+  }
+
+  dt {
+    color: var(--ink-soft);
+  }
+
+  dd {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-3);
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+
+  .troubles:has(:global(p, li)) {
+    display: grid;
+    gap: var(--space-1);
+    overflow-wrap: anywhere;
     padding-bottom: var(--space-2);
   }
 </style>
