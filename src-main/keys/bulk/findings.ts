@@ -38,12 +38,16 @@ export type Loss = readonly [finding: Finding, count: number]
 export const FINDING_TEXTS: Readonly<Record<Finding, string>> = { ...GAPS, ...NOTES }
 const MOST_NAMES = 3
 
+export function isGap(finding: Finding): boolean {
+  return finding in GAPS
+}
+
 /** Counts what a job or a file has beside the outcomes of its keys. */
 export class Findings {
   readonly #found = new Map<Finding, { count: number; readonly keys: Set<string> }>()
 
   get remarks(): Remark[] {
-    return [...this.#found].map(([finding, { count, keys }]) => ({ text: `${FINDING_TEXTS[finding]}: ${count.toLocaleString('en-US')}.`, keys: [...keys], isGap: finding in GAPS }))
+    return [...this.#found].map(([finding, { count, keys }]) => ({ text: `${FINDING_TEXTS[finding]}: ${count.toLocaleString('en-US')}.`, keys: [...keys], isGap: isGap(finding) }))
   }
 
   add(finding: Finding, key?: Bytes, count = 1): void {

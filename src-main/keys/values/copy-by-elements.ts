@@ -12,13 +12,14 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
   const courier = new Courier(source.reach, 'fast', () => false)
   const writer = new KeyWriter(courier, false)
   let result: Result | undefined
-  await new KeyReader(courier).read([source.key], {
+  const reader = new KeyReader(courier)
+  await reader.read([source.key], {
     miss: (_, missed) => (result = missed),
     takeWhole: async (pieces) => {
       if (pieces.length > 0) [result] = await writer.writeWhole(pieces.map((piece) => ({ ...piece, key: target.key })))
     },
     takeLarge: async (_, pieces) => {
-      const arrival = writer.begin(target.key)
+      const arrival = writer.begin()
       try {
         for await (const piece of pieces) if ((result = await arrival.add({ ...piece, key: target.key })) !== undefined) return
       } catch (error) {
@@ -26,7 +27,7 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
         throw error
       }
     },
-  })
+  }).finally(() => reader.close())
   const { outcome, reason } = result!
   if (outcome === 'failed') throw new ValueRefusal(`RESTORE is refused, and the key can’t be copied element by element: ${reason}`)
   return outcome === 'skipped' ? 'exists' : outcome
