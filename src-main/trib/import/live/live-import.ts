@@ -180,12 +180,16 @@ export class LiveImport {
         kind: 'warning',
         text: `The connection to ${this.source.name} was lost. Looking for its primary, to compare all keys again.`,
       })
-      this.needsLook = true
-      this.libraries.forgetSource()
-      await this.source.reconnect()
-      this.context.onEvent({ kind: 'ok', text: `${this.source.name} is the primary.` })
+      await this.goToPrimary()
       return undefined
     }
+  }
+
+  private async goToPrimary(): Promise<void> {
+    this.needsLook = true
+    this.libraries.forgetSource()
+    await this.source.reconnect()
+    this.context.onEvent({ kind: 'ok', text: `${this.source.name} is the primary.` })
   }
 
   /** A server without a saved data set is empty after a restart. Then the cluster has the only copies, which must not follow. */
@@ -288,6 +292,7 @@ export class LiveImport {
       this.needsLook = true
       this.hasLookedAgain = true
       context.onEvent({ kind: 'warning', text: `${end.why} Comparing all keys again before the switch-over.` })
+      if (end.isReplaced === true) await this.goToPrimary()
     } else if (end.kind === 'too-slow')
       context.onEvent({ kind: 'note', text: `Too much has changed to copy it in ${limitMs} ms. Writes go on; trying again.` })
     return end

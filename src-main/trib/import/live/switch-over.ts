@@ -33,7 +33,7 @@ export interface SwitchOverParts {
 export type SwitchOverEnd =
   | { readonly kind: 'switched'; readonly heldMs: number; readonly isLocked: boolean }
   | { readonly kind: 'too-slow'; readonly heldMs: number }
-  | { readonly kind: 'look-again'; readonly why: string }
+  | { readonly kind: 'look-again'; readonly why: string; readonly isReplaced?: boolean }
 
 /**
  * Holds the writes of the source, copies what has changed last, and then keeps all servers of the deployment from writing, so that a
@@ -138,7 +138,7 @@ async function lockAll(lock: (() => Promise<void>) | undefined, held: HeldWrites
 
 /** A failover on either side may have lost something at the last moment. */
 async function whatHasMoved({ source, cluster }: SwitchOverParts): Promise<SwitchOverEnd | undefined> {
-  if (await source.isReplaced()) return { kind: 'look-again', why: 'The sentinels have chosen another primary.' }
+  if (await source.isReplaced()) return { kind: 'look-again', why: 'The sentinels have chosen another primary.', isReplaced: true }
   return (await cluster.hasChanged()) ? { kind: 'look-again', why: 'Other nodes serve the cluster now.' } : undefined
 }
 
