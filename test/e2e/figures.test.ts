@@ -132,6 +132,24 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)('the fig
     await lookAt('big')
   })
 
+  it('the hit rate says that it has Slotscope’s own lookups', { timeout: 120_000 }, async () => {
+    await page.getByTestId('figures-page-charts').click()
+    await expect.poll(async () => (await nodes[0]!.exists('{b}absent'), page.getByTestId('chart-own-hits').allInnerTexts()), WAIT).toEqual([expect.stringContaining('Slotscope')])
+    await lookAt('own-hits')
+  })
+
+  it('differences name only what was compared', { timeout: 120_000 }, async () => {
+    const allow = (rule: string): Promise<unknown> => Promise.all(nodes.map((node) => node.acl('SETUSER', 'default', rule)))
+    await allow('-config')
+    await open('differences')
+    const [summary, all] = [await page.getByTestId('figures-differences').locator('p', { hasText: /(things were c|^C)ompared|已比较/ }).innerText(), await page.getByTestId('figures-differences').innerText()]
+    await lookAt('not-compared')
+    await allow('+@all')
+    await page.getByTestId('figures-page-charts').click()
+    expect(summary).toMatch(/^Compared: version, ACL users, function libraries, modules\. Not compared.*: settings\.$|^已比较：版本、ACL 用户、函数库、模块。 未比较.*：配置项。$/)
+    expect(all).not.toMatch(/Nothing differs|没有差异|没有其他差异/)
+  })
+
   it('differences show without their secrets, and a node that is down is named everywhere', { timeout: 120_000 }, async () => {
     for (const [at, node] of nodes.entries()) await node.acl('SETUSER', FORMULA, 'on', `>sesame${at % 2}`, '+get')
     await nodes[2]!.config('SET', 'masterauth', 'sesame')

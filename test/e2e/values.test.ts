@@ -101,6 +101,55 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)('values: 
     expect(await client.exists('order:1')).toBe(0)
   })
 
+  it('an expiry that was not touched stays, of a key and of a field', async () => {
+    const ttlMs = 10.5 * 86_400_000
+    await client.hset('lasting', 'f', 'v')
+    await Promise.all([client.pexpire('lasting', ttlMs), client.call('HPEXPIRE', 'lasting', ttlMs, 'FIELDS', 1, 'f')])
+    const expiries = async (): Promise<unknown[]> => [await client.pexpiretime('lasting'), await client.call('HPEXPIRETIME', 'lasting', 'FIELDS', 1, 'f')]
+    const before = await expiries()
+    await open('lasting')
+    await click('value-expiry')
+    await lookAt('expiry', '[data-testid=value-dialog]')
+    await submit()
+    await click('member-row')
+    await click('member-expiry')
+    await submit()
+    expect(await expiries()).toEqual(before)
+    await click('value-expiry')
+    await inDialog('count').fill('3')
+    await submit()
+    expect(Math.round((await client.ttl('lasting')) / 86_400)).toBe(3)
+  })
+
+  it('JSON with joiners is edited, and copied as it is stored', async () => {
+    const stored = '{"family":"👨\u200d👩\u200d👧",\r\n"fa":"می\u200cخواهم","n":1}'
+    await client.set('joined', stored)
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await open('joined')
+    await shows('value-text', '👨\u200d👩\u200d👧')
+    await page.getByRole('button', { name: /as it is stored|原样/ }).click()
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText()), WAIT).toBe(stored)
+    await lookAt('joined')
+    await click('value-edit')
+    const draft = page.getByTestId('value-draft')
+    await draft.fill((await draft.inputValue()).replace('"n":1', '"n":2'))
+    await lookAt('draft')
+    await click('value-save')
+    await draft.waitFor({ state: 'detached' })
+    expect(await client.get('joined')).toBe(stored.replace('"n":1', '"n":2'))
+  })
+
+  it('a name that looks like a pattern is offered', async () => {
+    await Promise.all([client.set('a[b]', 'this'), client.set('ab', 'other')])
+    await page.getByTestId('keys-pattern').fill('a[b]')
+    await page.keyboard.press('Enter')
+    await page.getByTestId('keys-exact-name').waitFor()
+    await lookAt('exact-name', '[data-testid=keys-exact-name]')
+    await click('keys-only-name')
+    await shows('value-text', 'this')
+    expect(await page.getByTestId('keys-pattern').inputValue()).toBe('a\\[b\\]')
+  })
+
   it('a hash with hostile names is made, changed, renamed and deleted', async () => {
     await click('keys-new')
     await inDialog('name').fill('session:java')

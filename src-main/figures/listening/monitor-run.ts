@@ -35,6 +35,7 @@ export class MonitorRun {
     this.#reach = reach
     this.#durationMs = durationS * 1000
     this.#tally = new UseTally(nodes.length)
+    this.#tally.db = reach.keyspace.db
     this.#monitors = nodes.map((node) => new NodeMonitor(reach, node, { onLine: (raw) => this.#hear(raw), onGap: (gap) => this.ring.addGap(gap) }))
   }
 

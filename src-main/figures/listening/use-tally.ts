@@ -24,6 +24,8 @@ const TALLIED_BYTES_PER_S = 2_000_000
 export class UseTally {
   /** Tells which words of a command are keys. */
   table: CommandTable | undefined
+  /** Keys of other databases are other keys, and are not counted. */
+  db = 0
   readonly #commands = new NameTally(MOST_COMMANDS)
   readonly #nodes = new Map<string, { node: NodeLabel; readonly keys: NameTally }>()
   readonly #mostKeys: number
@@ -75,8 +77,7 @@ export class UseTally {
     const { args, db } = command
     this.#talliedCount++
     this.#commands.add(asciiUpper(args[0]!.slice(0, MOST_COMMAND_BYTES)), 0)
-    // The keys of other databases are other keys, and the list of keys can't show them.
-    if (db !== 0) return
+    if (db !== this.db) return
     const ofNode = this.#nodes.get(raw.node.nodeId) ?? { node: raw.node, keys: new NameTally(this.#mostKeys) }
     ofNode.node = raw.node
     this.#nodes.set(raw.node.nodeId, ofNode)

@@ -16,6 +16,9 @@ const LINES = [
   'user bob on >secret ~* &* +@all',
 ]
 
+/** Redis 7.0 writes this default into every file, and 6.2 refuses it. */
+const NEWER_DEFAULT = 'latency-tracking-info-percentiles 50 99 99.9'
+
 describe.skipIf(isKindMissing('redis-server', 'the file of a sentinel'))('sentinel.conf', () => {
   let sentinels: RealSentinel[] = []
   afterEach(() => Promise.all(sentinels.map((sentinel) => sentinel.remove())))
@@ -24,7 +27,7 @@ describe.skipIf(isKindMissing('redis-server', 'the file of a sentinel'))('sentin
   const comparable = (sentinel: RealSentinel): string[] => sentinel.lines().filter((line) => !/^(port|dir) |myid/.test(line)).sort()
 
   /** All lines. Redis adds a word to the default user once it has read it. */
-  const known = (sentinel: RealSentinel): string[] => sentinel.lines().map((line) => line.replace(' sanitize-payload', '')).sort()
+  const known = (sentinel: RealSentinel): string[] => sentinel.lines().filter((line) => line !== NEWER_DEFAULT).map((line) => line.replace(' sanitize-payload', '')).sort()
 
   it('is rewritten as redis-sentinel does it', async () => {
     const ports = await freePorts(2)
@@ -36,8 +39,8 @@ describe.skipIf(isKindMissing('redis-server', 'the file of a sentinel'))('sentin
     const [ours, real] = sentinels.map(comparable)
     // Redis 7.0 writes a password with a blank so that it can't be read back.
     const broken = 'sentinel auth-pass main a b'
-    expect(real).toContain(broken)
-    expect(ours).toEqual(real!.map((line) => (line === broken ? 'sentinel auth-pass main "a b"' : line)).sort())
+    expect(real).toEqual(expect.arrayContaining([broken, NEWER_DEFAULT]))
+    expect(ours).toEqual(real!.filter((line) => line !== NEWER_DEFAULT).map((line) => (line === broken ? 'sentinel auth-pass main "a b"' : line)).sort())
   })
 
   it.each<[ServerKind, ServerKind]>([['slotscope', 'redis-server'], ['redis-server', 'slotscope']])('of %s is opened by %s, which knows all that the first one knew', async (first, second) => {
@@ -49,6 +52,16 @@ describe.skipIf(isKindMissing('redis-server', 'the file of a sentinel'))('sentin
     await sentinel.startAgain(second)
     await sentinel.call('SENTINEL', 'FLUSHCONFIG')
     expect([await sentinel.call('SENTINEL', 'MYID'), known(sentinel)]).toEqual(before)
+  })
+
+  it.skipIf(isKindMissing('redis-6.2', 'the file of a sentinel'))('that we have rewritten is opened by Redis 6.2', async () => {
+    const sentinel = await startSentinel('slotscope', (await freePorts(1))[0]!, LINES)
+    sentinels = [sentinel]
+    const id = await sentinel.call('SENTINEL', 'MYID')
+    await sentinel.call('SENTINEL', 'SET', 'main', 'failover-timeout', 12345)
+    await sentinel.end()
+    await sentinel.startAgain('redis-6.2')
+    expect([await sentinel.call('SENTINEL', 'MYID'), await sentinel.call('SENTINEL', 'MASTER', 'main')]).toEqual([id, expect.arrayContaining(['12345'])])
   })
 
   it('that is missing or wrong ends the start with the reason', async () => {
