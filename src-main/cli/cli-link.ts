@@ -19,15 +19,17 @@ export async function openLink(options: CliOptions, screen: Screen): Promise<Ter
   if (options.sentinel === undefined) return link
   const { credentials, tls } = linkAccess(options)
   const [{ SentinelLink }, { PrimaryFinder }] = await Promise.all([import('../terminal/sentinel-link.ts'), import('../explorer/sentinel/primary-finder.ts')])
-  const sentinels = [{ host: options.host, port: options.port }]
-  return new SentinelLink(link, new PrimaryFinder({ name: options.sentinel, sentinels, credentials, path: new NetworkPath({ seeds: sentinels, tls }) }))
+  const sentinels = [{ host: options.host, port: options.port }, ...options.moreSeeds]
+  const { sentinelUsername: username, sentinelPassword: password, path = new NetworkPath({ seeds: sentinels, tls, trustsAnnounced: options.allowsForeignHosts }) } = options
+  const login = (username ?? password) === undefined ? credentials : { username, password: password ?? '' }
+  return new SentinelLink(link, new PrimaryFinder({ name: options.sentinel, sentinels, credentials: login, path }))
 }
 
 /** With --trace every hop is printed to standard error, so that standard output holds only replies. */
 function nodeOrClusterLink(options: CliOptions, screen: Screen): TerminalLink {
   const address = { host: options.socketPath ?? options.host, port: options.port }
   const access = { ...linkAccess(options), connectTimeoutMs: options.connectTimeoutMs, followForeignHosts: options.allowsForeignHosts }
-  if (!options.cluster && !options.trace) return new NodeLink({ address, ...access, protocol: options.protocol })
+  if (!options.cluster && !options.trace && options.path === undefined) return new NodeLink({ address, ...access, protocol: options.protocol })
   const client = new ClusterClient({ seed: address, ...access, isUntraced: !options.trace && (options.command.length > 0 || options.tool !== undefined), mode: options.cluster ? 'follow' : 'direct', protocol: options.protocol === 2 ? 2 : 3 })
   const onTrace = options.trace ? (trace: CommandTrace): void => screen.problem(`${storyOf(trace).join('\n')}\n`) : undefined
   return new ClusterLink({ client, onTrace })
@@ -36,6 +38,7 @@ function nodeOrClusterLink(options: CliOptions, screen: Screen): TerminalLink {
 /** The credentials and TLS settings that the options give, for every node of the session. @throws UnreadableFile */
 export function linkAccess(options: CliOptions): TribAccess {
   return {
+    path: options.path,
     credentials: options.password === undefined ? undefined : { username: options.username, password: options.password },
     tls: options.tls ? readTlsSettings({ ...options.tlsFiles, servername: options.servername, insecure: options.insecure }) : undefined
   }

@@ -1,7 +1,10 @@
 import { resolve } from 'node:path'
+import { BadUrl, readServerUrl, type ServerUrl } from '../contract/server-url.ts'
 import { asciiLower } from '../engine/ascii.ts'
+import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import { bareHost } from '../explorer/connect/typed-address.ts'
 import { passwordOfEnvironment } from '../explorer/credentials.ts'
+import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { BadOption, type OptionRow, readOption, rowNamed } from '../terminal/option-table.ts'
 import type { OutputMode } from '../terminal/reply-format.ts'
 import { defaultToolOptions, LONGEST_SECONDS, TOOL_OPTIONS, type ToolOptions } from '../terminal/tools/tool-options.ts'
@@ -14,6 +17,21 @@ export interface CliOptions extends ToolOptions {
   cluster: boolean
   /** Host and port are a sentinel's, which names the primary that it watches under this name. */
   sentinel: string | undefined
+  /** Other sentinels, or other nodes of a saved connection. */
+  moreSeeds: readonly NodeAddress[]
+  /** Without these two, sentinels get the login of the servers. */
+  sentinelUsername: string | undefined
+  sentinelPassword: string | undefined
+  askSentinelPassword: boolean
+  /** Something was given that only makes sense with `sentinel`. */
+  needsSentinel: boolean
+  unusedUriParts: readonly string[]
+  /** The name of a saved connection. */
+  connection: string | undefined
+  /** That connection's way to the nodes, once it has been read. */
+  path: NetworkPath | undefined
+  /** The options as they were typed, without their values. */
+  given: readonly string[]
   username: string | undefined
   password: string | undefined
   askPassword: boolean
@@ -51,12 +69,21 @@ export type ParsedCliOptions =
 
 const DEFAULT_PORT = 6379
 const DEFAULT_SENTINEL_PORT = 26379
+const URI_PROBLEMS: Readonly<Record<BadUrl['kind'], (part: string) => string>> = {
+  scheme: () => 'Invalid URI scheme',
+  form: () => 'Invalid URI',
+  encoding: () => 'Illegal character in URI encoding',
+  port: (port) => `Invalid server port: '${port}'`,
+  unknown: (part) => `Invalid URI: the meaning of '${part}' is not known`,
+  conflict: (part) => `Invalid URI: it has two values for ${part}`
+}
 
 export const CONNECTION_OPTIONS: readonly OptionRow<CliOptions>[] = [
   ['-h <hostname>', 'Server hostname (default: 127.0.0.1).', (o, value) => { o.host = bareHost(value) }],
   ['-p <port>', 'Server port (default: 6379).', setPort],
   ['-s <socket>', 'Server socket (overrides hostname and port).', (o, value) => { o.socketPath = resolve(value) }],
-  ['-u <uri>', 'redis://[[user:]password@]host[:port][/db] or valkey://; rediss:// or valkeys:// for TLS.', setUri],
+  ['-u <uri>', 'redis://[[user:]password@]host[:port][/db] or valkey://; rediss:// or valkeys:// for TLS; redis+sentinel://host,host/name[/db].', setUri],
+  ['--connection <name>', 'A connection saved in the app, with its database, Sentinel group, TLS and tunnel. Give its password again.', (o, value) => { o.connection = value }],
   ['-t <seconds>', 'How long connecting may take (default: 5; 0: no limit).', setConnectTimeout],
   ['-4', 'Try the IPv4 addresses of a hostname first.', (o) => { o.addressOrder = 'ipv4first' }],
   ['-6', 'Try its IPv6 addresses first.', (o) => { o.addressOrder = 'ipv6first' }],
@@ -70,6 +97,9 @@ export const CONNECTION_OPTIONS: readonly OptionRow<CliOptions>[] = [
   ['-c', 'Cluster mode: follow MOVED and ASK.', (o) => { o.cluster = true }],
   ['--allow-foreign-hosts', 'Let a cluster on this machine lead to other machines, such as containers.', (o) => { o.allowsForeignHosts = true }],
   ['--sentinel <name>', "Talk to the primary of this name, also after a failover. -h and -p are a sentinel's (default port: 26379).", (o, value) => { o.sentinel = value }],
+  ['--sentinel-user <username>', 'ACL user of the sentinels, if they have another login than the servers.', (o, value) => { o.sentinelUsername = value }],
+  ['--sentinel-pass <password>', 'Their password. The environment variable SLOTSCOPE_SENTINEL_AUTH is safer.', (o, value) => { o.sentinelPassword = value }],
+  ['--sentinel-askpass', 'Ask for it without showing it.', (o) => { o.askSentinelPassword = true }],
   ['--tls', 'Connect with TLS.', (o) => { o.tls = true }],
   ['--sni <host>', 'Server name to ask for and verify.', (o, value) => { o.servername = value }],
   ['--cacert <file>', 'CA certificates to trust.', (o, value) => { o.tlsFiles.caFile = value }],
@@ -149,6 +179,7 @@ function defaults(): CliOptions {
   return {
     ...defaultToolOptions(),
     host: '127.0.0.1', port: DEFAULT_PORT, socketPath: undefined, cluster: false, sentinel: undefined, username: undefined, password: undefined, askPassword: false,
+    moreSeeds: [], sentinelUsername: undefined, sentinelPassword: undefined, askSentinelPassword: false, needsSentinel: false, unusedUriParts: [], connection: undefined, path: undefined, given: [],
     warnAboutPassword: true, db: 0, protocol: 2, repeat: 1, lastArgumentFromStdin: false, tagFromStdin: undefined,
     mode: undefined, elementDelimiter: '\n', replyDelimiter: '\n', quotedInput: false, errorExitCode: false, showPushes: undefined,
     trace: false, tls: false, tlsFiles: {}, servername: undefined, insecure: false,
@@ -157,10 +188,15 @@ function defaults(): CliOptions {
 }
 
 const CONFLICTS = [['-c', '-s'], ['--sentinel', '-c'], ['--sentinel', '-s'], ['-2', '-3'], ['-x', '-X'], ['-4', '-6'], ['--functions-rdb', '--rdb']]
+/** A saved connection has all that these say. */
+const NOT_WITH_SAVED = ['-h', '-p', '-s', '-u', '--tls', '--sni', '--cacert', '--cacertdir', '--cert', '--key', '--insecure', '--tls-ciphers', '--tls-ciphersuites']
 
 function refuseConflicts(options: CliOptions, given: readonly string[]): void {
-  const conflict = CONFLICTS.find((pair) => pair.every((word) => given.includes(word)))
+  const conflict = [...CONFLICTS, ...NOT_WITH_SAVED.map((word) => ['--connection', word])].find((pair) => pair.every((word) => given.includes(word)))
   if (conflict !== undefined) throw new BadOption(`Options ${conflict.join(' and ')} are mutually exclusive.`)
+  const hasSentinelLogin = (options.sentinelUsername ?? options.sentinelPassword) !== undefined || options.askSentinelPassword
+  if ((options.needsSentinel || hasSentinelLogin) && (options.sentinel ?? options.connection) === undefined) throw new BadOption('Say which primary of the sentinels is meant: --sentinel <name>.')
+  if (options.sentinel !== undefined && (options.cluster || options.socketPath !== undefined)) throw new BadOption('A URI of sentinels does not go with -c or -s.')
   if (options.debugging !== undefined && options.tool !== 'eval') throw new BadOption('Options --ldb and --ldb-sync-mode require --eval.')
 }
 
@@ -170,7 +206,9 @@ function completed(options: CliOptions, given: readonly string[], env: Environme
   const json = options.mode === 'json' || options.mode === 'quoted-json'
   if (json && options.protocol === 2 && !given.includes('-2')) options.protocol = '3-if-possible'
   options.cluster ||= options.tool === 'eval' && !options.thisNodeOnly && options.sentinel === undefined
-  options.warnAboutPassword &&= options.password !== undefined
+  options.given = given
+  options.warnAboutPassword &&= (options.password ?? options.sentinelPassword) !== undefined
+  options.sentinelPassword ??= env['SLOTSCOPE_SENTINEL_AUTH']
   options.password ??= passwordOfEnvironment(env)
   return options
 }
@@ -192,21 +230,23 @@ function setPushes(options: CliOptions, value: string): void {
   options.showPushes = first === 'y'
 }
 
-/** `redis://[[user:]password@]host[:port][/db]`, `rediss://` for TLS (cli_common.c, parseRedisUri). */
+/** As in redis-cli (cli_common.c, parseRedisUri), what the URI leaves out stays as it was. */
 function setUri(options: CliOptions, value: string): void {
-  const parts = /^(rediss?|valkeys?):\/\/(?:(?:([^:@]*):)?([^@]*)@)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?(?:\/(\d*))?$/i.exec(value)
-  if (parts === null) throw new BadOption(/^(rediss?|valkeys?):\/\//i.test(value) ? 'Invalid URI' : 'Invalid URI scheme')
-  const [, scheme, username, password, host, port, db] = parts
-  options.tls ||= ['rediss', 'valkeys'].includes(asciiLower(scheme!))
+  const { addresses: [first, ...more], areSentinels, settings, unused } = readUri(value)
+  if (more.length > 0 && !areSentinels) throw new BadOption('Invalid URI: only sentinels may have several addresses')
+  const { tls = false, sentinelGroup = options.sentinel, ...rest } = settings
+  Object.assign(options, rest, { sentinel: sentinelGroup, tls: options.tls || tls, host: first!.host || options.host, port: first!.port ?? options.port })
+  options.moreSeeds = more.map(({ host, port = DEFAULT_SENTINEL_PORT }) => ({ host, port }))
+  options.needsSentinel = areSentinels
+  options.unusedUriParts = unused
+}
+
+function readUri(value: string): ServerUrl {
   try {
-    if (username !== undefined && username !== '') options.username = decodeURIComponent(username)
-    if (password !== undefined) options.password = decodeURIComponent(password)
-  } catch {
-    throw new BadOption('Illegal character in URI encoding')
+    return readServerUrl(value, 'password')
+  } catch (error) {
+    throw error instanceof BadUrl ? new BadOption(URI_PROBLEMS[error.kind](error.part)) : error
   }
-  if (host !== '') options.host = bareHost(host!)
-  if (db !== undefined && db !== '') options.db = Number(db)
-  if (port !== undefined) setPort(options, port)
 }
 
 /** Like atoi: reads the leading digits, 0 if there are none. */

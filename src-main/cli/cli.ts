@@ -35,7 +35,7 @@ export async function cliCommand(argv: string[], io: CliIo): Promise<number> {
         if (!(error instanceof UnreadableFile || error instanceof BadArgument)) throw error
         io[error instanceof BadArgument ? error.stream : 'stderr'].write(`${error.message}\n`)
         return 1
-      })
+      }).finally(() => parsed.options.path?.close())
   }
 }
 
@@ -43,7 +43,10 @@ async function run(options: CliOptions, io: CliIo): Promise<number> {
   if (options.warnAboutPassword) {
     io.stderr.write("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n")
   }
+  if (options.unusedUriParts.length > 0) io.stderr.write(`Warning: These parts of the URI are not used: ${options.unusedUriParts.join(', ')}.\n`)
   if (options.askPassword) options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
+  if (options.askSentinelPassword) options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
+  if (options.connection !== undefined) await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)
   if (options.addressOrder !== undefined) setDefaultResultOrder(options.addressOrder)
   if (options.tribSubcommand !== undefined) return (await import('./cli-cluster.ts')).runClusterManager(options.tribSubcommand, options, io)
   const format = replyFormat(options, io)

@@ -1,8 +1,9 @@
 import { readFileSync, statSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
 import type { AppRequest } from '../contract/app.ts'
+import { URL_START } from '../contract/server-url.ts'
 
-const ADDRESS = /^(redis|valkey)s?:\/\/[^ \t-\r]+$/i
+const ADDRESS = new RegExp(String.raw`^${URL_START}[^ \t-\r]+$`, 'i')
 const MOST_ADDRESS_CHARS = 2_000
 /** The contract takes as much. */
 const MOST_FILE_BYTES = 4_000_000

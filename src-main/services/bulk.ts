@@ -5,6 +5,7 @@ import { Job } from '../keys/bulk/job.ts'
 import { shownName } from '../keys/bulk/ledger.ts'
 import { Preview } from '../keys/bulk/preview.ts'
 import { reportTable } from '../keys/bulk/report-table.ts'
+import { watchSource } from '../keys/bulk/source-remarks.ts'
 import { Spool } from '../keys/bulk/spool.ts'
 import { BulkRefusal } from '../keys/bulk/trouble.ts'
 import { workOf } from '../keys/bulk/work-of.ts'
@@ -43,9 +44,9 @@ export class BulkJobs {
     return job
   }
 
-  preview({ previewId, connectionId, filter, speed }: ValidArgument<'bulk.preview'>, { sessionId, emit }: CallerScope): void {
+  preview({ previewId, connectionId, keyspace, filter, speed }: ValidArgument<'bulk.preview'>, { sessionId, emit }: CallerScope): void {
     const preview = new Preview(previewId)
-    const work = filter === undefined ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool()) : preview.ofKeys(this.#grounds.connections.get(connectionId).reach, filter, speed)
+    const work = filter === undefined ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool()) : preview.ofKeys(this.#grounds.connections.get(connectionId).reachOf(keyspace), filter, speed)
     this.#previews.get(sessionId)?.stop()
     this.#previews.set(sessionId, preview)
     void this.#follow(work, () => this.#previews.get(sessionId) === preview && emit('bulk.previewed', preview.report))
@@ -68,12 +69,16 @@ export class BulkJobs {
     await spool.append(Buffer.from(base64, 'base64'))
   }
 
-  async start({ connectionId, order, speed }: ValidArgument<'bulk.start'>, sessionId: string): Promise<JobReport> {
+  async start({ connectionId, keyspace, order, speed }: ValidArgument<'bulk.start'>, sessionId: string): Promise<JobReport> {
     const { connections } = this.#grounds
     const source = connections.get(connectionId)
     const target = order.kind === 'export' ? undefined : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
     if (this.running.length >= MOST_RUNNING) throw new BulkRefusal(`${MOST_RUNNING} jobs are running already; wait for one, or stop it`)
-    const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: source.reach, target: target?.reach, targetName: target?.info.name })
+    const from = source.reachOf(keyspace).pinned()
+    const sameKeyspace = target === source ? from.keyspace : undefined
+    const to = target && connections.reachForChange(target.connectionId, order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace).pinned()
+    const afterScan = order.kind === 'export' || order.kind === 'copy' ? watchSource(from) : undefined
+    const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: from, target: to, targetName: target?.info.name, afterScan })
     const work = await workOf(job.options, () => this.#takeSpool(sessionId))
     this.dismiss(sessionId)
     const ended = this.#follow(job.run(work), () => this.tell())

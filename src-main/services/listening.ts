@@ -1,6 +1,8 @@
+import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { ListeningAnswers } from '../contract/listening.ts'
 import { bytesFromExact } from '../explorer/exact-text.ts'
+import type { Reach } from '../explorer/reach/reach.ts'
 import { activeChannels } from '../figures/listening/active-channels.ts'
 import { lineCsv } from '../figures/listening/line-csv.ts'
 import { MonitorRun } from '../figures/listening/monitor-run.ts'
@@ -11,6 +13,8 @@ import type { Grounds } from './grounds.ts'
 
 type Calls<Area extends string> = CallTable<Extract<keyof ListeningAnswers, `${Area}.${string}`>>
 
+type Where = ValidArgument<'pubsub.clear'>
+
 export function listeningCalls(grounds: Grounds): CallTable<keyof ListeningAnswers> {
   return { ...pubSubCalls(grounds), ...monitorCalls(grounds) }
 }
@@ -18,21 +22,33 @@ export function listeningCalls(grounds: Grounds): CallTable<keyof ListeningAnswe
 function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
   const { connections, log } = grounds
   const subscribers = new Listeners<Subscriber>(grounds)
-  const subscriberOf = (connectionId: string, caller: CallerScope): Subscriber =>
-    subscribers.get(connectionId, caller) ?? subscribers.set(connectionId, caller, new Subscriber(connections.get(connectionId).reach, (failure) => log(`a subscription failed: ${String(failure)}`)))
+  const groups = new WeakMap<Subscriber, string | undefined>()
+  /** The messages of two Sentinel groups have nothing to do with each other, so another group gets a new subscriber. */
+  function subscriberOf({ connectionId, keyspace }: Where, caller: CallerScope): Subscriber {
+    const { reach } = connections.get(connectionId)
+    const group = keyspace?.group ?? reach.keyspace.group
+    const known = subscribers.get(connectionId, caller)
+    if (known !== undefined && groups.get(known) === group) return known
+    const subscriber = new Subscriber(reach.in({ db: 0, group }), (failure) => log(`a subscription failed: ${String(failure)}`))
+    groups.set(subscriber, group)
+    return subscribers.set(connectionId, caller, subscriber)
+  }
+  const reachOf = ({ connectionId, keyspace }: Where): Reach => connections.get(connectionId).reachOf({ db: 0, group: keyspace?.group })
 
   return {
-    'pubsub.subscribe': ({ connectionId, kind, name }, caller) => {
-      if (!subscriberOf(connectionId, caller).subscribe(kind, bytesFromExact(name))) throw new Refusal('REFUSED', `at most ${MOST_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`)
+    'pubsub.subscribe': ({ kind, name, ...where }, caller) => {
+      // Refuses while no group is chosen.
+      reachOf(where)
+      if (!subscriberOf(where, caller).subscribe(kind, bytesFromExact(name))) throw new Refusal('REFUSED', `at most ${MOST_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`)
       return null
     },
-    'pubsub.unsubscribe': ({ connectionId, kind, name }, caller) => subscriberOf(connectionId, caller).unsubscribe(kind, bytesFromExact(name)) ?? null,
-    'pubsub.read': ({ connectionId, ...place }, caller) => subscriberOf(connectionId, caller).read(place),
-    'pubsub.clear': ({ connectionId }, caller) => subscriberOf(connectionId, caller).ring.clear() ?? null,
-    'pubsub.export': async ({ connectionId, filter }, caller) => ({ text: await lineCsv(subscriberOf(connectionId, caller).ring.kept, 'message', filter) }),
-    'pubsub.channels': ({ connectionId, pattern }) => activeChannels(connections.get(connectionId).reach, bytesFromExact(pattern)),
-    'pubsub.publish': async ({ connectionId, kind, name, message }) => {
-      const { reach } = connections.get(connectionId)
+    'pubsub.unsubscribe': ({ kind, name, ...where }, caller) => subscriberOf(where, caller).unsubscribe(kind, bytesFromExact(name)) ?? null,
+    'pubsub.read': ({ connectionId, keyspace, ...place }, caller) => subscriberOf({ connectionId, keyspace }, caller).read(place),
+    'pubsub.clear': (where, caller) => subscriberOf(where, caller).ring.clear() ?? null,
+    'pubsub.export': async ({ filter, ...where }, caller) => ({ text: await lineCsv(subscriberOf(where, caller).ring.kept, 'message', filter) }),
+    'pubsub.channels': ({ pattern, ...where }) => activeChannels(reachOf(where), bytesFromExact(pattern)),
+    'pubsub.publish': async ({ kind, name, message, ...where }) => {
+      const reach = reachOf(where)
       if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a message reaches applications, so a read-only connection sends none')
       const outcome = await publish(reach, kind, bytesFromExact(name), bytesFromExact(message))
       if (typeof outcome === 'string') throw new Refusal('REFUSED', outcome)
@@ -47,12 +63,12 @@ function monitorCalls(grounds: Grounds): Calls<'monitor'> {
 
   return {
     'monitor.nodes': ({ connectionId }) => connections.get(connectionId).reach.nodes,
-    'monitor.start': ({ connectionId, nodeIds, durationS, filter }, caller) => {
+    'monitor.start': ({ connectionId, keyspace, nodeIds, durationS, filter }, caller) => {
       const { reach } = connections.get(connectionId)
       const wanted = new Set(nodeIds)
       const nodes = reach.nodes.filter(({ nodeId }) => wanted.has(nodeId))
       if (nodes.length < wanted.size) throw new Refusal('NOT_FOUND', 'one of the chosen nodes is no longer there')
-      const run = runs.set(connectionId, caller, new MonitorRun(reach, nodes, durationS))
+      const run = runs.set(connectionId, caller, new MonitorRun(reach.in({ db: (keyspace ?? reach.keyspace).db }), nodes, durationS))
       run.filterBy(filter)
       run.run().catch((failure: unknown) => log(`MONITOR failed: ${String(failure)}`))
       return null

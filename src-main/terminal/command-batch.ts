@@ -68,7 +68,8 @@ export class CommandBatch {
     for (let at = 0; at < all.length; ) {
       const requests = all.slice(at, at + this.size)
       const from = this.link.address
-      if (requests.length > 1 && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
+      const { db, wantedDb } = this.conversation.state
+      if (requests.length > 1 && db === wantedDb && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
         const replyBytes = await this.show(requests, from)
         this.size = Math.max(2, Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))))
         at += requests.length

@@ -4,6 +4,7 @@ import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../explorer/address.ts'
+import { isKnownToLook } from '../explorer/connect/command-effect.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { parseRedirect } from '../explorer/redirect.ts'
@@ -58,6 +59,11 @@ export function isStreamCommand(args: readonly Bytes[]): boolean {
   return STREAM_COMMANDS.has(asciiLower(args[0]!))
 }
 
+function isLogin(args: readonly Bytes[]): boolean {
+  const [name, ...rest] = args.slice(0, 3).map((word) => asciiLower(word))
+  return name === 'auth' || (name === 'hello' && rest.includes('auth'))
+}
+
 export function redirectLine({ slot, to }: FollowedRedirect): Bytes {
   return `-> Redirected to slot [${slot}] located at ${to.host}:${to.port}\n`
 }
@@ -74,7 +80,7 @@ export class Conversation {
   lastReplyFailed = false
   /** The error message of the last command; empty if it had none. */
   lastError = ''
-  /** Whether any command was redirected but got no answer at the end. */
+  /** Whether any command was redirected but got no answer at the end, or was kept from another database. */
   hasLostTheWay = false
   readonly state: SessionState
   private readonly options: ConversationOptions
@@ -130,10 +136,19 @@ export class Conversation {
     if (['help', '?'].includes(asciiLower(args[0]!))) return this.help(args.slice(1))
     if (!this.link.isOpen && !(await this.connect())) return false
     for (let done = 0; (repeat < 0 || done < repeat) && !this.isAborted(); done++) {
-      if (!(await this.once(args))) return false
+      if (!this.maySend(args) || !(await this.once(args))) return false
       if (intervalMs > 0) await this.pause(intervalMs)
     }
     return true
+  }
+
+  /** After a refused SELECT the connection is in database 0, where redis-cli would go on. Here only commands without keys are sent. */
+  maySend(args: readonly Bytes[]): boolean {
+    const { db, wantedDb } = this.state
+    if (db === wantedDb || isKnownToLook(args) || isStreamCommand(args)) return true
+    this.hasLostTheWay = true
+    this.options.screen.problem(`Not sent, because database ${wantedDb} is not selected. Log in, or choose a database with SELECT.\n`)
+    return false
   }
 
   /** Sends a command while subscribed. Its reply appears among the messages. */
@@ -156,7 +171,7 @@ export class Conversation {
       const reply = await this.link.send(args, (redirect) => this.redirected(redirect))
       if (!(await this.show(args, reply))) return false
       this.state.note(args, reply)
-      if (asciiLower(args[0]!) === 'auth') await this.selectWanted()
+      if (isLogin(args)) await this.selectWanted()
       this.link.useDb(this.state.db)
       return true
     } catch (error) {

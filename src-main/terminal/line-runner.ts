@@ -130,6 +130,7 @@ export class LineRunner {
     const { link, screen } = this.options
     try {
       if (!link.isOpen && !(await this.conversation.connect())) return undefined
+      if (!this.conversation.maySend(args)) return undefined
       const nodes = await listTargetNodes(link, target)
       if (!(await this.isConfirmed(args, nodes.length)) || signal.aborted) return undefined
       return await broadcast(link, nodes, target, args)
@@ -145,7 +146,7 @@ export class LineRunner {
   private async isConfirmed(args: readonly Bytes[], nodeCount: number): Promise<boolean> {
     const { link, reader } = this.options
     if (reader.ask === undefined || !(await mayChange(link, args))) return true
-    const answer = await reader.ask((this.options.words ?? ENGLISH).sendToSeveral(asciiUpper(args[0]!), nodeCount))
+    const answer = await reader.ask((this.options.words ?? ENGLISH).sendToSeveral(asciiUpper(args[0]!), nodeCount, this.state.db))
     return /^y(es)?$/i.test(asciiTrim(answer) ?? '')
   }
 

@@ -29,6 +29,8 @@ export class NodeLink implements TerminalLink {
   private readonly line = new LineConnection()
   /** From an AUTH that the user typed for the current server. */
   private typedCredentials: Credentials | undefined
+  /** For the connections of `sendBeside`. */
+  private db = 0
 
   constructor(options: NodeLinkOptions) {
     this.options = options
@@ -50,7 +52,9 @@ export class NodeLink implements TerminalLink {
     if (address !== undefined) this.address = address
     const { tls, connectTimeoutMs } = this.options
     this.line.adopt(await NodeConnection.open({ address: this.address, tls, connectTimeoutMs }))
-    return this.greet(db)
+    const opened = await this.greet(db)
+    this.db = opened.db
+    return opened
   }
 
   async send(args: readonly Bytes[]): Promise<RespValue> {
@@ -63,8 +67,9 @@ export class NodeLink implements TerminalLink {
     return this.line.sendMany(requests)
   }
 
-  /** Nothing to set: this link follows no redirects. */
-  useDb(): void {}
+  useDb(db: number): void {
+    this.db = db
+  }
 
   ask(args: readonly Bytes[]): Promise<RespValue> {
     return this.line.connection?.send(args) ?? Promise.reject(this.closed())
@@ -75,7 +80,7 @@ export class NodeLink implements TerminalLink {
     const { seed, credentials, tls, connectTimeoutMs, followForeignHosts } = this.access
     const path = new NetworkPath({ seeds: [this.options.address, seed], tls, trustsAnnounced: followForeignHosts })
     if (path.isForeign(address)) throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
-    const connection = await NodeConnection.open({ address, credentials, path, connectTimeoutMs })
+    const connection = await NodeConnection.open({ address, credentials, path, db: this.db, connectTimeoutMs })
     try {
       return await connection.send(args, timeoutMs)
     } finally {

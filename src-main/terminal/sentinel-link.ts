@@ -4,6 +4,7 @@ import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
 import { sameAddress } from '../explorer/address.ts'
 import type { ClientAccess } from '../explorer/cluster-client.ts'
+import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { inTime } from '../explorer/in-time.ts'
 import type { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
@@ -62,14 +63,14 @@ export class SentinelLink implements TerminalLink {
 
   /** A server that has become a replica refuses to write. Then nothing has happened yet, so the command can go to the new primary. */
   async send(args: readonly Bytes[], onRedirect: (redirect: FollowedRedirect) => void): Promise<RespValue> {
-    if ((this.movedTo !== undefined || this.opening !== undefined) && !this.inTransaction) await this.open(this.db)
+    if ((this.movedTo !== undefined || this.opening !== undefined) && !this.inTransaction) await this.reopen()
     const reply = await this.inner.send(args, onRedirect)
     this.noteTransaction(args, reply)
     if (reply.type !== 'error' || !reply.message.startsWith('READONLY') || this.inTransaction || this.isElsewhere) return reply
     const primary = await this.finder.find()
     if (sameAddress(primary, this.address)) return reply
     this.movedListener?.(primary)
-    await this.open(this.db)
+    await this.reopen()
     return this.inner.send(args, onRedirect)
   }
 
@@ -118,6 +119,12 @@ export class SentinelLink implements TerminalLink {
   close(): void {
     this.finder.close()
     this.inner.close()
+  }
+
+  /** The new primary may lack the database, and the waiting command must not go to another. */
+  private async reopen(): Promise<void> {
+    const { db, problems } = await this.open(this.db)
+    if (db !== this.db) throw new ConnectFailure('refused', this.address, problems.join('; '))
   }
 
   private move(primary: NodeAddress): void {

@@ -331,9 +331,9 @@ export class TerminalSession {
 
   private tellState(): void {
     if (this.isClosed()) return
-    const { activity, format, target, progress } = this.state
+    const { activity, format, target, progress, wantedDb } = this.state
     const { host, port } = this.link.address
-    const state: TerminalState = { activity, address: { host, port }, isConnected: this.link.isOpen, mode: format.mode, target, progress }
+    const state: TerminalState = { activity, address: { host, port }, db: wantedDb, isConnected: this.link.isOpen, mode: format.mode, target, progress }
     const text = JSON.stringify(state)
     if (text === this.toldState) return
     this.toldState = text

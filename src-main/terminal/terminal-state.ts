@@ -9,6 +9,8 @@ export interface TerminalState {
   readonly activity: 'idle' | 'command' | 'stream' | 'several' | 'trib' | 'tool' | 'question'
   /** The prompt's node. */
   readonly address: NodeAddress
+  /** The database that it was opened for, or that the user has selected since. */
+  readonly db: number
   readonly isConnected: boolean
   readonly mode: OutputMode
   readonly target: Target

@@ -5,7 +5,7 @@ import type { CommandTrace } from '../explorer/hop-trace.ts'
 /** A terminal's messages that redis-cli does not have, in one language. */
 export interface TerminalWords {
   /** The question before a command that may change something goes to several nodes. `y` sends it. */
-  sendToSeveral(command: string, nodeCount: number): string
+  sendToSeveral(command: string, nodeCount: number, db: number): string
   /** Lists each key with its slot, and says what would help. */
   crossSlot(keys: readonly Bytes[]): readonly string[]
   /** After a failover: the address of the new primary. */
@@ -15,7 +15,7 @@ export interface TerminalWords {
 }
 
 export const ENGLISH: TerminalWords = {
-  sendToSeveral: (command, nodeCount) => `${command} may change ${nodeCount === 1 ? 'this node' : `these ${nodeCount} nodes`}. Send it? (y/N) `,
+  sendToSeveral: (command, nodeCount, db) => `${command} may change ${db === 0 ? '' : `database ${db} of `}${nodeCount === 1 ? 'this node' : `these ${nodeCount} nodes`}. Send it? (y/N) `,
   crossSlot: explainCrossSlot,
   movedTo: (address) => `-> The primary is now ${address}`,
   stopped: {

@@ -10,13 +10,16 @@
     onselect: (page: T) => void
     /** A line between the buttons and the page. */
     note?: Snippet
+    /** Stands before the buttons, which stay in the middle while there is room. */
+    start?: Snippet
     children: Snippet
   }
-  const { label, pages, names, selected, testId, onselect, note, children }: Props = $props()
+  const { label, pages, names, selected, testId, onselect, note, start, children }: Props = $props()
 </script>
 
 <div class="pages">
-  <nav aria-label={label}>
+  <nav aria-label={label} class:with-start={start !== undefined}>
+    {@render start?.()}
     <div class="segmented">
       {#each pages as page (page)}
         <button type="button" data-testid="{testId}-{page}" aria-pressed={selected === page} onclick={() => onselect(page)}>{names[page]}</button>
@@ -41,6 +44,14 @@
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
     overflow-x: auto;
+  }
+
+  .with-start {
+    display: grid;
+    grid-template-columns: minmax(max-content, 1fr) max-content 1fr;
+    align-items: center;
+    gap: var(--space-3);
+    padding-inline: var(--space-3);
   }
 
   .page {

@@ -5,4 +5,18 @@ import type { Rule } from './told-rules.ts'
 export const KEYS: readonly Rule[] = [
   [/^that search has ended$/, '该搜索已结束。'],
   [/^the reply to SCAN is not a cursor with keys$/, 'SCAN 的回复不是游标加键的形式。'],
+  [/^(\S+) is no sentinel, so it has no group (.+)\. Give a sentinel's address, or leave the group out\.$/, (at, group) => `${at} 不是哨兵，因此没有组 ${group}。请填写哨兵的地址，或不填组名。`],
+  [/^The sentinel (\S+) watches no primary\.$/, (at) => `哨兵 ${at} 没有监视任何主节点。`],
+  [/^Choose a Sentinel group first: (.+)\.$/, (names) => `请先选择哨兵组：${names}。`],
+  [/^The sentinels watch no group (.+), only (.+)\.$/, (group, names) => `哨兵没有监视组 ${group}，只有 ${names}。`],
+  [/^Database (\d+) can't be used: (.+)$/, (db, why) => `无法使用数据库 ${db}：${why}`],
+  [/^a replica is being read, so nothing can be changed$/, '正在读取副本，因此无法做任何更改。'],
+  [/^Only the nodes of a cluster can be searched for\. All these servers answer, so they need no more rows\.$/, '只能搜索集群的节点。这些服务器都有应答，无需再添加映射。'],
+  [/^Only the nodes of a cluster can be searched for\. Type a row for each server that does not answer: (.+)\.$/, (list) => `只能搜索集群的节点。请为每台没有应答的服务器手动添加一行：${list}。`],
+  [/^Keys that this user may not read were left out: (\d+)\.$/, (count) => `已略过 ${count} 个该用户无权读取的键。`],
+  [/^Only database (\d+) was read\. Keys in other databases are not included: (.+)\.$/, (db, sizes) => `只读取了数据库 ${db}。不包括其他数据库中的键：${sizes.replace(/(\d+) in database (\d+)/g, '数据库 $2 中的 $1 个')}。`],
+  [/^Only database (\d+) was read\. The keys of other databases could not be counted\.$/, (db) => `只读取了数据库 ${db}。无法统计其他数据库中的键。`],
+  [/^This replica was read in place of its primary, so the latest writes may be missing\.$/, '读取的是该副本而非其主节点，因此可能缺少最新的写入。'],
+  [/^This replica took other data from a primary while it was read, so keys may be missing\.$/, '读取期间该副本从主节点接收了另一份数据，因此可能缺少键。'],
+  [/^these keys have no primary any more, or their server now copies another one$/, '这些键已没有主节点，或其服务器现在复制的是另一台服务器。'],
 ]

@@ -1,6 +1,6 @@
 import type { ConnectionInfo } from '../../src-main/contract/model.ts'
 
-type Access = Partial<Pick<ConnectionInfo, 'username' | 'tls' | 'hasPassword'>>
+type Access = Partial<Pick<ConnectionInfo, 'username' | 'tls' | 'hasPassword' | 'db' | 'sentinel'>>
 
 /** Quotes a word for a POSIX shell, if it needs quotes. */
 export function shellWord(word: string): string {
@@ -25,5 +25,8 @@ export function accessOptions({ username, tls, hasPassword }: Access, { asksPass
 /** A `slotscope cli` command for a node. `routes` adds -c, for clusters. With `follows`, the node is a sentinel that watches this name. */
 export function cliCommand(address: { readonly host: string; readonly port: number }, access: Access, options: { readonly routes: boolean; readonly command?: string; readonly follows?: string | undefined }): string {
   const { routes, command, follows } = options
-  return `slotscope cli${routes ? ' -c' : ''}${follows === undefined ? '' : ` --sentinel ${shellWord(follows)}`} -h ${shellWord(address.host)} -p ${address.port}${accessOptions(access, { asksPassword: true })}${command === undefined ? '' : ` ${command}`}`
+  const { db = 0, sentinel } = access
+  const login = [...(sentinel?.username === undefined ? [] : ['--sentinel-user', sentinel.username]), ...(sentinel?.hasPassword === true ? ['--sentinel-askpass'] : [])]
+  const following = follows === undefined ? '' : ` ${['--sentinel', follows, ...login].map(shellWord).join(' ')}`
+  return `slotscope cli${routes ? ' -c' : ''}${following} -h ${shellWord(address.host)} -p ${address.port}${db === 0 ? '' : ` -n ${db}`}${accessOptions(access, { asksPassword: true })}${command === undefined ? '' : ` ${command}`}`
 }

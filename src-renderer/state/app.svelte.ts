@@ -328,11 +328,11 @@ export class App {
     this.layout.dialog = undefined
   }
 
-  /** Opens a terminal on a node, on the primary of a name that sentinels watch, or where the connection leads. */
+  /** Opens a terminal on a node, on the primary of a name that sentinels watch, or where the connection leads. It begins in the chosen database. */
   openTerminal(connection: ConnectionInfo, node?: NodeTarget, follows?: string): void {
     this.layout.showDock('terminal')
-    const firstName = connection.kind === 'sentinel' && node === undefined ? this.topologies.of(connection.connectionId)?.sentinelGroups?.[0]?.name : undefined
-    this.terminals.open(connection, node, follows ?? firstName)
+    const { db, group } = this.connections.addressOf(connection.connectionId).keyspace
+    this.terminals.open(connection, node, follows ?? (node === undefined ? group : undefined), db)
   }
 
   /** Types into a terminal on this node. Takes one that is already there, if possible, and replaces the line that was being typed. */
@@ -361,8 +361,8 @@ export class App {
   keepVisit(): void {
     if (this.#isRemembered || !this.loaded || this.goingOn || (!this.inUse && this.lastUse.visit !== undefined)) return
     const { terminals, connections, layout } = this
-    const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, terminalId }) => ({
-      connectionId, label, node, follows, at: this.terminalInsights.stateOf(terminalId)?.address, isActive: tabId === terminals.activeId, lines: this.screens.linesOf(tabId),
+    const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db, terminalId }) => ({
+      connectionId, label, node, follows, db: this.terminalInsights.stateOf(terminalId)?.db ?? db, at: this.terminalInsights.stateOf(terminalId)?.address, isActive: tabId === terminals.activeId, lines: this.screens.linesOf(tabId),
     }))
     keepVisit({ connections: this.lastUse.open, connectionId: connections.selectedId, view: layout.view, dockTab: layout.dockTab, tabs })
   }

@@ -2,6 +2,7 @@ import type { Result } from '../../src-main/contract/errors.ts'
 import type { FolderRow, KeyFacts, KeyListView, KeyRow } from '../../src-main/contract/keys.ts'
 import type { KeyFilter } from '../../src-main/contract/model.ts'
 import type { RowWindow } from '../model/row-window.ts'
+import type { KeyspaceAddress } from './connections.svelte.ts'
 import type { Surroundings } from './surroundings.ts'
 
 /** Rows above and below those in sight, so that scrolling a little shows no gap. */
@@ -9,14 +10,14 @@ const SPARE_ROWS = 50
 const MOST_ROWS = 300
 
 interface Search {
-  readonly connectionId: string
+  readonly address: KeyspaceAddress
   readonly filter: KeyFilter
   readonly separator: string | undefined
 }
 
 /** The page's end of one search: the rows near those in sight, and the facts of their keys. */
 export class KeyResults {
-  readonly connectionId: string
+  readonly address: KeyspaceAddress
   readonly filter: KeyFilter
   view = $state.raw<KeyListView | undefined>(undefined)
   facts = $state.raw<Readonly<Record<string, KeyFacts>>>(byName([]))
@@ -33,12 +34,12 @@ export class KeyResults {
   #isLoadDue = false
   #isReadingFacts = false
 
-  constructor(around: Surroundings, { connectionId, filter, separator }: Search, onFoundByName: (name: string) => void) {
+  constructor(around: Surroundings, { address, filter, separator }: Search, onFoundByName: (name: string) => void) {
     this.#around = around
     this.#onFoundByName = onFoundByName
-    this.connectionId = connectionId
+    this.address = address
     this.filter = filter
-    this.#searchId = around.bridge.call('keys.search', { connectionId, filter, separator, speed: around.settings.scanSpeed }).then((result) => this.#valueOf(result)?.searchId)
+    this.#searchId = around.bridge.call('keys.search', { ...address, filter, separator, speed: around.settings.scanSpeed }).then((result) => this.#valueOf(result)?.searchId)
     void this.load()
   }
 
@@ -88,7 +89,7 @@ export class KeyResults {
     const names = this.#namesInSight
     if (this.#isReadingFacts || !names.some((name) => areAllDue || this.facts[name] === undefined)) return
     this.#isReadingFacts = true
-    const result = await this.#around.bridge.call('keys.facts', { connectionId: this.connectionId, names })
+    const result = await this.#around.bridge.call('keys.facts', { ...this.address, names })
     this.facts = byName(result.ok ? result.value : names.map((name) => ({ name, type: undefined, ttlMs: undefined, sizeBytes: undefined, failure: result.message })))
     this.#isReadingFacts = false
   }

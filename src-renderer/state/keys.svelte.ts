@@ -1,4 +1,5 @@
 import type { KeyFilter } from '../../src-main/contract/model.ts'
+import { keyspaceId } from './connections.svelte.ts'
 import { KeyResults } from './key-results.svelte.ts'
 import { recall, remember } from './remembered.ts'
 import type { Surroundings } from './surroundings.ts'
@@ -13,7 +14,7 @@ export class Keys {
   arrangement = $state(recall('keyArrangement', ARRANGEMENTS) ?? 'tree')
   #results = $state.raw<KeyResults | undefined>(undefined)
   #isOutdated = $state(false)
-  #opened = $state.raw<{ readonly connectionId: string | undefined; readonly name: string } | undefined>(undefined)
+  #opened = $state.raw<{ readonly keyspaceId: string | undefined; readonly name: string } | undefined>(undefined)
   readonly #around: Surroundings
 
   constructor(around: Surroundings) {
@@ -22,9 +23,9 @@ export class Keys {
     around.bridge.onLink((status) => status === 'offline' && this.outdate())
   }
 
-  /** Undefined until the selected connection has been searched. */
+  /** Undefined until the chosen keyspace has been searched. */
   get results(): KeyResults | undefined {
-    return this.#results?.connectionId === this.#around.connections.selectedId ? this.#results : undefined
+    return this.#results !== undefined && keyspaceId(this.#results.address) === this.#around.connections.shownId ? this.#results : undefined
   }
 
   get needsScan(): boolean {
@@ -33,11 +34,11 @@ export class Keys {
 
   /** The name of the key whose value is shown, as `exactText` writes it. */
   get opened(): string | undefined {
-    return this.#opened?.connectionId === this.#around.connections.selectedId ? this.#opened?.name : undefined
+    return this.#opened?.keyspaceId === this.#around.connections.shownId ? this.#opened?.name : undefined
   }
 
   set opened(name: string | undefined) {
-    this.#opened = name === undefined ? undefined : { connectionId: this.#around.connections.selectedId, name }
+    this.#opened = name === undefined ? undefined : { keyspaceId: this.#around.connections.shownId, name }
   }
 
   /** Undefined for a plain list. */
@@ -74,7 +75,7 @@ export class Keys {
   #begin(filter: KeyFilter, onFoundByName?: (name: string) => void): void {
     const { selectedId } = this.#around.connections
     if (selectedId === undefined) return
-    const results: KeyResults = new KeyResults(this.#around, { connectionId: selectedId, filter, separator: this.separator }, (name) => results === this.results && onFoundByName?.(name))
+    const results: KeyResults = new KeyResults(this.#around, { address: this.#around.connections.addressOf(selectedId), filter, separator: this.separator }, (name) => results === this.results && onFoundByName?.(name))
     this.#results = results
     this.#isOutdated = false
   }

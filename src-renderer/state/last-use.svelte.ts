@@ -45,7 +45,8 @@ export class LastUse {
     if (profileId !== undefined) return { ...kept, profileId }
     if (sandboxId !== undefined) return { ...kept, sandboxName: this.#sandboxes.list.find((sandbox) => sandbox.sandboxId === sandboxId)?.name ?? name }
     if (via.tunnel !== undefined || via.mappedCount > 0) return undefined
-    return { ...kept, draft: { host, port, ...ownName, environment, readOnly, ...(username === undefined ? {} : { username }), ...(color === undefined ? {} : { color }), ...(tls === undefined ? {} : { tls }) } }
+    const { db, group: sentinelGroup } = this.#connections.addressOf(connectionId).keyspace
+    return { ...kept, draft: { host, port, db, sentinelGroup, ...ownName, environment, readOnly, ...(username === undefined ? {} : { username }), ...(color === undefined ? {} : { color }), ...(tls === undefined ? {} : { tls }) } }
   }
 }
 

@@ -20,6 +20,8 @@ export interface TerminalTab {
   readonly node: NodeTarget | undefined
   /** The name under which sentinels watch the primary that it follows, whoever that is; undefined for a terminal that stays. */
   readonly follows: string | undefined
+  /** The database that its session begins in; undefined for the connection's. */
+  readonly db?: number | undefined
   /** The session's id while it is running. */
   readonly terminalId: string | undefined
   /** Why the session has ended. */
@@ -29,7 +31,7 @@ export interface TerminalTab {
 }
 
 /** The part of a tab that survives a reload. */
-export interface KeptTab extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows'>, NonNullable<TerminalTab['before']> {
+export interface KeptTab extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows' | 'db'>, NonNullable<TerminalTab['before']> {
   readonly isActive: boolean
 }
 
@@ -51,17 +53,17 @@ export class Terminals {
   }
 
   /** Opens a tab. Its session starts once the screen knows its size. */
-  open(connection: ConnectionInfo, node?: NodeTarget, follows?: string): void {
+  open(connection: ConnectionInfo, node?: NodeTarget, follows?: string, db?: number): void {
     const label = node === undefined ? (follows ?? connection.name) : formatAddress(node)
-    const tab = { tabId: this.#nextTabId++, connectionId: connection.connectionId, label, node, follows, terminalId: undefined, closedReason: undefined }
+    const tab = { tabId: this.#nextTabId++, connectionId: connection.connectionId, label, node, follows, db, terminalId: undefined, closedReason: undefined }
     this.tabs = [...this.tabs, tab]
     this.activate(tab.tabId)
   }
 
   /** Restores the tabs from before a reload. Each gets a new session. */
   restore(kept: readonly KeptTab[]): void {
-    for (const { connectionId, label, node, follows, lines, at, isActive } of kept) {
-      const tab = { tabId: this.#nextTabId++, connectionId, label, node, follows, terminalId: undefined, closedReason: undefined, before: { lines, at } }
+    for (const { connectionId, label, node, follows, db, lines, at, isActive } of kept) {
+      const tab = { tabId: this.#nextTabId++, connectionId, label, node, follows, db, terminalId: undefined, closedReason: undefined, before: { lines, at } }
       this.tabs = [...this.tabs, tab]
       if (isActive) this.activeId = tab.tabId
     }
@@ -91,9 +93,9 @@ export class Terminals {
 
   /** Starts the session of a tab. */
   async startSession(tab: TerminalTab, screen: TerminalScreen, size: { readonly columns: number; readonly rows: number }, language: LanguageTag): Promise<Result<{ readonly terminalId: string }>> {
-    const { connectionId, follows } = tab
+    const { connectionId, follows, db } = tab
     const node = follows === undefined ? (tab.before?.at ?? tab.node) : undefined
-    const result = await this.#bridge.call('terminal.open', { connectionId, ...size, language, ...(node === undefined ? {} : { node }), ...(follows === undefined ? {} : { follows }) })
+    const result = await this.#bridge.call('terminal.open', { connectionId, db, ...size, language, ...(node === undefined ? {} : { node }), ...(follows === undefined ? {} : { follows }) })
     if (!result.ok) {
       this.#markEnded(tab.tabId, result.message)
       return result

@@ -107,7 +107,7 @@ function tabOf(fields: Fields | undefined): KeptTab | undefined {
   const label = textOf(fields?.['label'])
   if (fields === undefined || connectionId === undefined || label === undefined) return undefined
   const lines = Array.isArray(fields['lines']) ? fields['lines'].filter((line) => typeof line === 'string') : []
-  return { connectionId, label, node: addressOf(fields['node']), follows: textOf(fields['follows']), at: addressOf(fields['at']), lines, isActive: fields['isActive'] === true }
+  return { connectionId, label, node: addressOf(fields['node']), follows: textOf(fields['follows']), db: typeof fields['db'] === 'number' ? fields['db'] : undefined, at: addressOf(fields['at']), lines, isActive: fields['isActive'] === true }
 }
 
 function addressOf(value: unknown): NodeTarget | undefined {

@@ -66,7 +66,7 @@ describe('a terminal session', () => {
     await opened.type('\x15', /> *$/)
     await answerTo(opened, ':set target masters')
     expect(lastRow(opened)).toBe(`${AT}:1(masters)>`)
-    expect(states.at(-1)).toEqual({ activity: 'idle', address: { host: AT, port: 1 }, isConnected: true, mode: 'json', target: 'masters', progress: undefined })
+    expect(states.at(-1)).toEqual({ activity: 'idle', address: { host: AT, port: 1 }, db: 0, isConnected: true, mode: 'json', target: 'masters', progress: undefined })
     opened.session.prefer({ kind: 'target', target: 'node' })
     opened.session.prefer({ kind: 'mode', mode: 'standard' })
     expect([lastRow(opened), states.at(-1)]).toEqual([`${AT}:1>`, expect.objectContaining({ target: 'node', mode: 'standard' })])

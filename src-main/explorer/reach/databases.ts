@@ -26,7 +26,7 @@ async function databasesAt(reach: Reach, node: NodeLabel): Promise<Databases> {
   const [info, config] = await (await reach.sharedTo(node)).pipeline([['INFO', 'keyspace'], ['CONFIG', 'GET', setting]])
   if (info!.type === 'error') return tryEach(reach, node)
   // A cluster without that setting has only database 0.
-  const count = config!.type === 'error' ? (await tryEach(reach, node)).count : Number(replyBytes(replyItems(config)?.[1]) ?? 1)
+  const count = config!.type === 'error' ? undefined : Number(replyBytes(replyItems(config)?.[1]) ?? 1)
   return { count, filled: databaseSizesIn(parseInfoFields(replyBytes(info) ?? '')), isCounted: true }
 }
 

@@ -40,6 +40,7 @@ interface Leg {
 
 /** Errors that pass by themselves, or with a failover. */
 export const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
+export const NO_PRIMARY = 'these keys have no primary any more, or their server now copies another one'
 const MOST_HOPS = 5
 
 /**
@@ -47,7 +48,8 @@ const MOST_HOPS = 5
  * Never rejects. @returns the outcomes in the order of the commands
  */
 export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], { first, speed }: RouteOptions = {}): Promise<Routed[]> {
-  const outcomes: Routed[] = commands.map(() => ({ reply: { type: 'error', message: 'CLUSTERDOWN Hash slot not served' }, fate: 'unsent', at: undefined, isAsked: false }))
+  const message = reach.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : NO_PRIMARY
+  const outcomes: Routed[] = commands.map(() => ({ reply: { type: 'error', message }, fate: 'unsent', at: undefined, isAsked: false }))
   let legs = commands.flatMap(({ key }, index): Leg[] => {
     const to = first ?? reach.ownerOf(key)
     return to === undefined ? [] : [{ index, to, isAsked: false }]
@@ -69,15 +71,16 @@ export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], 
 
 async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readonly KeyCommand[], speed: ScanSpeed | undefined): Promise<Routed[]> {
   const at = legs[0]!.to
-  const lines = legs.flatMap(({ index, isAsked }) => (isAsked ? [['ASKING'], commands[index]!.args] : [commands[index]!.args]))
+  const lineCount = legs.length + legs.filter(({ isAsked }) => isAsked).length
   let isSent = false
   const send = (connection: NodeConnection): Promise<RespValue[]> => {
     isSent = connection.isOpen
-    return connection.pipeline(lines)
+    // A command may work out a time to live when `args` is read, so that waits until its turn has come.
+    return connection.pipeline(legs.flatMap(({ index, isAsked }) => (isAsked ? [['ASKING'], commands[index]!.args] : [commands[index]!.args])))
   }
   try {
     const connection = await reach.sharedTo(at)
-    const replies = await (speed === undefined ? send(connection) : reach.paceOf(at).take(speed, lines.length, () => send(connection)))
+    const replies = await (speed === undefined ? send(connection) : reach.paceOf(at).take(speed, lineCount, () => send(connection)))
     let next = -1
     return legs.map(({ isAsked }) => ({ reply: replies[(next += isAsked ? 2 : 1)]!, fate: 'answered', at, isAsked }))
   } catch (error) {

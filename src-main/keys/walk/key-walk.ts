@@ -5,6 +5,7 @@ import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import { BUSY_SHARES } from '../../explorer/reach/pace.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import { NO_PRIMARY } from '../../explorer/reach/routed.ts'
 import type { Topology } from '../../explorer/topology.ts'
 import { NodeScan, ScanRefusal } from './node-scan.ts'
 import type { KeyFilter, ShardProgress, WalkProgress } from './walk-data.ts'
@@ -112,9 +113,9 @@ export class KeyWalk {
   async #nextKeys(lane: Lane): Promise<Bytes[] | undefined> {
     let giveUpAtMs: number | undefined
     while (!this.#isOver) {
-      const primary = this.#reach.primaries.find(({ shard }) => shard === lane.node.shard) ?? lane.node
-      if (lane.scan === undefined || lane.state === 'waiting' || primary.nodeId !== lane.node.nodeId) this.#beginAt(lane, primary)
       try {
+        const primary = this.#primaryOf(lane)
+        if (lane.scan === undefined || lane.state === 'waiting' || primary.nodeId !== lane.node.nodeId) this.#beginAt(lane, primary)
         return await lane.scan!.next()
       } catch (error) {
         if (!(error instanceof ConnectFailure || error instanceof ScanRefusal)) throw error
@@ -127,6 +128,14 @@ export class KeyWalk {
       }
     }
     return undefined
+  }
+
+  /** @throws ScanRefusal if the server that was scanned may hold the keys of others by now */
+  #primaryOf({ node }: Lane): NodeLabel {
+    const { primaries, topology } = this.#reach
+    if (topology.kind === 'cluster') return primaries.find(({ shard }) => shard === node.shard) ?? node
+    if (primaries[0] === undefined) throw new ScanRefusal(NO_PRIMARY, false)
+    return primaries[0]
   }
 
   #beginAt(lane: Lane, node: NodeLabel): void {

@@ -26,7 +26,7 @@ export async function runTypedTool(words: readonly string[], prompt: Prompt): Pr
   if (words[0] === '--help') return screen.notice(`${optionLines(TOOL_OPTIONS)}\n`)
   try {
     const { tool, options, inputFile } = readLine(words)
-    if (link.isOpen || (await conversation.connect())) await runTool(tool, options, { ...link.access, db: conversation.state.db }, consoleOf(prompt, inputFile))
+    if (link.isOpen || (await conversation.connect())) await runTool(tool, options, { ...link.access, db: conversation.state.wantedDb }, consoleOf(prompt, inputFile))
   } catch (error) {
     if (!(error instanceof BadOption)) throw error
     screen.problem(bytesFromText(`${error.message}\n`))

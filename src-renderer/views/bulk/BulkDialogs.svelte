@@ -22,5 +22,5 @@
 </script>
 
 {#each bulk.proposal?.connectionId === connection.connectionId ? [bulk.proposal] : [] as proposal (proposal)}
-  <JobDialog {connection} proposed={proposal.order} />
+  <JobDialog {connection} source={{ connectionId: proposal.connectionId, keyspace: proposal.keyspace }} proposed={proposal.order} />
 {/each}

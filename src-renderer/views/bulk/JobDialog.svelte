@@ -1,15 +1,25 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { BulkOrder } from '../../../src-main/contract/bulk.ts'
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import Dialog from '../../components/Dialog.svelte'
   import Failure from '../../components/Failure.svelte'
+  import { takesAllKeys } from '../../model/key-filter.ts'
+  import { formatAddress } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
+  import { watchDestination } from '../../state/keyspace-facts.svelte.ts'
+  import DestinationLine from '../keys/DestinationLine.svelte'
+  import OtherDatabases from '../keys/OtherDatabases.svelte'
   import CopyFields from './CopyFields.svelte'
   import ExpiryFields from './ExpiryFields.svelte'
   import ExportFields from './ExportFields.svelte'
+  import ImportFields from './ImportFields.svelte'
   import JobPreview from './JobPreview.svelte'
+  import TargetMemory from './TargetMemory.svelte'
 
-  const { connection, proposed }: { connection: ConnectionInfo; proposed: BulkOrder } = $props()
+  /** `source` is what was chosen when the dialog opened, or what a job ran on that is run again. */
+  const { connection, source, proposed }: { connection: ConnectionInfo; source: KeyspaceAddress; proposed: BulkOrder } = $props()
   const app = getApp()
   const { bulk } = app
   const text = $derived(app.messages.bulk)
@@ -18,19 +28,30 @@
   /** Undefined while a field can't be read. */
   let chosen = $derived<BulkOrder | undefined>(proposed)
   let replaces = $derived('replaces' in proposed && proposed.replaces)
-  let targetId = $derived(proposed.kind === 'copy' ? proposed.targetId : connection.connectionId)
+  let targetAddress = $state.raw(untrack(firstTarget))
   let typed = $state('')
 
-  const target = $derived(kind === 'export' ? undefined : app.connections.list.find(({ connectionId }) => connectionId === targetId))
+  const target = $derived(kind === 'export' ? undefined : app.connections.list.find(({ connectionId }) => connectionId === targetAddress.connectionId))
   const isGrave = $derived(kind === 'delete' || kind === 'expire' || replaces)
-  const takesAll = $derived.by(() => {
-    if (proposed.kind === 'import') return false
-    const { pattern, type, expiry, slots: [first, last] = [0, 16383] } = proposed.filter
-    return /^\**$/.test(pattern) && type === undefined && expiry === undefined && last - first === 16383
+  const takesAll = $derived(proposed.kind !== 'import' && takesAllKeys(proposed.filter))
+  const onlyReadsSource = $derived(kind === 'export' || kind === 'copy')
+  const read = watchDestination(app, () => (onlyReadsSource ? source : undefined))
+  const written = watchDestination(app, () => (kind === 'export' ? undefined : targetAddress))
+  const isTargetShown = $derived(written.value !== undefined && written.failure === undefined)
+  /** A connection without a name goes by the address that was typed, which may be a replica's or a sentinel's. */
+  const sourceName = $derived.by(() => {
+    const { isCluster, servers = [] } = (onlyReadsSource ? read : written).value ?? {}
+    return connection.name === `${connection.host}:${connection.port}` && isCluster === false && servers[0] !== undefined ? formatAddress(servers[0]) : connection.name
   })
   const asksName = $derived(target !== undefined && !target.readOnly && (target.environment === 'production' || (takesAll && isGrave)))
-  const isFileReady = $derived(bulk.preview?.file !== undefined && bulk.preview.file.refusal === undefined)
-  const mayStart = $derived(chosen !== undefined && (kind === 'export' || target?.readOnly === false) && (!asksName || typed === target?.name) && (kind !== 'import' || isFileReady) && !bulk.isStarting)
+  const isFileReady = $derived(bulk.preview?.isOver === true && bulk.preview.file !== undefined && bulk.preview.file.refusal === undefined)
+  const mayStart = $derived(chosen !== undefined && (kind === 'export' || (target?.readOnly === false && isTargetShown)) && (!asksName || typed === target?.name) && (kind !== 'import' || isFileReady) && !bulk.isStarting)
+
+  function firstTarget(): KeyspaceAddress {
+    if (proposed.kind !== 'copy') return source
+    const { db, group } = proposed.targetKeyspace ?? source.keyspace
+    return { connectionId: proposed.targetId, keyspace: { db, group } }
+  }
 
   async function start(event: SubmitEvent) {
     event.preventDefault()
@@ -38,17 +59,23 @@
   }
 </script>
 
-<Dialog title={text.titles[kind]} lead={text.leads[kind](connection.name)} testId="bulk-dialog" wide onclose={() => bulk.dismiss()}>
+<Dialog title={text.titles[kind]} lead={text.leads[kind](sourceName)} testId="bulk-dialog" wide onclose={() => bulk.dismiss()}>
   <form class="form-stack" onsubmit={start}>
+    {#if onlyReadsSource}<DestinationLine destination={read} verb="reads" />{/if}
     <JobPreview order={proposed} />
+    {#if onlyReadsSource && takesAll}<OtherDatabases address={source} words="notIncluded" />{/if}
     {#if proposed.kind === 'expire'}
       <ExpiryFields {proposed} onchange={(order) => (chosen = order)} />
     {:else if proposed.kind === 'copy'}
-      <CopyFields {proposed} {connection} bind:targetId onchange={(order) => (chosen = order)} />
+      <CopyFields {proposed} {source} bind:target={targetAddress} onchange={(order) => (chosen = order)} />
     {:else if proposed.kind === 'export'}
       <ExportFields {proposed} onchange={(order) => (chosen = order)} />
+    {:else if proposed.kind === 'import'}
+      <ImportFields {proposed} onchange={(order) => (chosen = order)} />
     {/if}
+    {#if kind !== 'export'}<DestinationLine destination={written} verb="writes" />{/if}
     {#if 'replaces' in proposed}
+      <TargetMemory address={targetAddress} />
       <label class="check"><input type="checkbox" data-testid="bulk-replaces" bind:checked={replaces} /><span><strong>{text.replaces}</strong><br />{text.replacesHint}</span></label>
     {/if}
     {#if target?.readOnly}<p class="problem" data-testid="bulk-read-only">{text.isReadOnly(target.name)}</p>{/if}

@@ -10,6 +10,7 @@
   import { ConnectForm } from '../../state/connect-form.svelte.ts'
   import ShellCommand from '../inspector/ShellCommand.svelte'
   import MapPart from './MapPart.svelte'
+  import SentinelPart from './SentinelPart.svelte'
   import ServerPart from './ServerPart.svelte'
   import TestReport from './TestReport.svelte'
   import TlsPart from './TlsPart.svelte'
@@ -22,11 +23,12 @@
   const saved = $derived(app.connections.saved.find((profile) => profile.profileId === profileId))
   const form = untrack(() => new ConnectForm(app.bridge, saved, start))
 
-  type Part = 'server' | 'tls' | 'tunnel' | 'map'
+  type Part = 'server' | 'sentinel' | 'tls' | 'tunnel' | 'map'
   let part = $state<Part>('server')
   let removing = $state(false)
   const tabs = $derived<readonly { id: Part; label: string; icon: IconName; count?: number }[]>([
     { id: 'server', label: text.part.server, icon: 'plug' },
+    { id: 'sentinel', label: text.part.sentinel, icon: form.draft?.sentinelGroup === undefined ? 'flag' : 'done' },
     { id: 'tls', label: text.part.tls, icon: form.fields.useTls ? 'lock' : 'unlock' },
     { id: 'tunnel', label: text.part.tunnel, icon: form.fields.useTunnel ? 'done' : 'arrow' },
     { id: 'map', label: text.part.map, icon: 'exchange', count: form.fields.natMap.length },
@@ -68,7 +70,7 @@
 
   async function showInvalid() {
     if (form.invalid === undefined) return
-    part = ({ address: 'server', sshTarget: 'tunnel', natMap: 'map' } as const)[form.invalid]
+    part = ({ address: 'server', db: 'server', sentinelGroup: 'sentinel', sshTarget: 'tunnel', natMap: 'map' } as const)[form.invalid]
     await tick()
   }
 </script>
@@ -79,6 +81,8 @@
     <div class="part" id="connect-part" role="tabpanel" aria-label={text.part[part]}>
       {#if part === 'server'}
         <ServerPart {form} secretsKept={saved !== undefined && saved.secretsKept !== 'none'} />
+      {:else if part === 'sentinel'}
+        <SentinelPart {form} secretsKept={saved !== undefined && saved.secretsKept !== 'none'} />
       {:else if part === 'tls'}
         <TlsPart {form} />
       {:else if part === 'tunnel'}

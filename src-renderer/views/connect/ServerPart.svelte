@@ -1,4 +1,7 @@
 <script lang="ts">
+  import { BadUrl } from '../../../src-main/contract/server-url.ts'
+  import { readAddressInput } from '../../model/address-input.ts'
+  import { unusedParts } from '../../model/connect-form.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { ConnectForm } from '../../state/connect-form.svelte.ts'
   import { ENVIRONMENTS } from '../../state/connections.svelte.ts'
@@ -6,6 +9,10 @@
   const { form, secretsKept }: { form: ConnectForm; secretsKept: boolean } = $props()
   const app = getApp()
   const text = $derived(app.messages.connect)
+  const read = $derived(readAddressInput(form.fields.address))
+  const url = $derived(read instanceof BadUrl ? undefined : read)
+  const unused = $derived(url === undefined ? [] : unusedParts(url, form.fields))
+  const problem = $derived(read instanceof BadUrl && (read.kind === 'unknown' || read.kind === 'conflict') ? text.urlProblems[read.kind](read.part) : text.addressInvalid)
 
   function selectAll(input: HTMLInputElement) {
     input.focus()
@@ -28,15 +35,26 @@
       spellcheck="false"
       required
     />
-    {#if form.invalid === 'address'}<span class="problem" role="alert">{text.addressInvalid}</span>{:else}<small>{text.addressHint}</small>{/if}
+    {#if form.invalid === 'address'}
+      <span class="problem" role="alert">{problem}</span>
+    {:else if unused.length > 0}
+      <small class="unused" role="status" data-testid="url-unused">{text.urlUnused(unused.join(', '))}</small>
+    {:else}
+      <small>{text.addressHint}</small>
+    {/if}
   </label>
-  <div class="form-row">
+  <div class="form-row login">
     <label class="field"><span>{text.username}</span><input class="input" name="username" placeholder={text.usernamePlaceholder} bind:value={form.fields.username} autocomplete="off" spellcheck="false" /></label>
     <label class="field">
       <span>{text.password}</span>
       <input class="input" type="password" name="password" placeholder={secretsKept ? text.passwordKept : text.passwordPlaceholder} bind:value={form.fields.password} autocomplete="off" />
     </label>
+    <label class="field">
+      <span>{text.db}</span>
+      <input class="input" name="db" inputmode="numeric" placeholder={String(url?.db ?? 0)} bind:value={form.fields.db} oninput={() => (form.invalid = undefined)} aria-invalid={form.invalid === 'db'} autocomplete="off" />
+    </label>
   </div>
+  {#if form.invalid === 'db'}<p class="problem" role="alert">{text.dbInvalid}</p>{/if}
   <div class="form-row three">
     <label class="field"><span>{text.name}</span><input class="input" name="name" maxlength="60" placeholder={text.namePlaceholder} bind:value={form.fields.name} autocomplete="off" /></label>
     <label class="field">
@@ -67,6 +85,14 @@
 </div>
 
 <style>
+  .login {
+    grid-template-columns: 1fr 1fr 96px;
+  }
+
+  .unused {
+    color: var(--warn);
+  }
+
   .three {
     grid-template-columns: 1.3fr 1fr 1fr;
   }

@@ -40,7 +40,7 @@
     const { mode } = app.messages.sentinels
     return { name: groups.length === 1 ? mode : `${mode}: ${name}`, value: app.messages.replication.quorum(quorum, sentinels.length), valueTerm: 'quorum' as const }
   }))
-  const follows = $derived(topology.kind === 'sentinel' ? topology.sentinelGroups?.[0]?.name : undefined)
+  const follows = $derived(app.connections.addressOf(connection.connectionId).keyspace.group)
   const facts = $derived<Fact[]>([
     { name: text.state, value: app.messages.topology.states[topology.state], bad: topology.state === 'fail' },
     { name: text.address, value: formatAddress(connection), mono: true },

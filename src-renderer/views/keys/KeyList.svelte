@@ -9,8 +9,10 @@
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyResults } from '../../state/key-results.svelte.ts'
   import { ARRANGEMENTS } from '../../state/keys.svelte.ts'
+  import ExactName from './ExactName.svelte'
   import { jobEntries } from './key-menu.ts'
   import KeyRows from './KeyRows.svelte'
+  import OtherDatabases from './OtherDatabases.svelte'
 
   const { connection, results, onnew }: { connection: ConnectionInfo; results: KeyResults; onnew: () => void } = $props()
   const TICK_MS = 100
@@ -68,6 +70,7 @@
 {:else if view?.state === 'full'}
   <p class="note">{text.full}</p>
 {/if}
+<ExactName {results} />
 <div class="body">
   {#if results.failure !== undefined}
     <div class="failure"><Failure failure={results.failure} /></div>
@@ -76,7 +79,7 @@
   {:else if view?.state === 'ended' && view.progress === undefined}
     <EmptyState icon="search" title={text.noSuchName}><button type="button" class="button" data-testid="keys-search-inside" onclick={searchInside}>{text.searchInside}</button></EmptyState>
   {:else if view?.state === 'ended' && !isPartial}
-    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} />{:else}<EmptyState icon="key" title={text.none} hint={text.noneHint} />{/if}
+    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} />{:else}<EmptyState icon="key" title={text.none} hint={text.noneHint}><OtherDatabases address={results.address} words="elsewhere" /></EmptyState>{/if}
   {:else if view !== undefined}
     <EmptyState icon="search" title={text.noneYet} />
   {/if}

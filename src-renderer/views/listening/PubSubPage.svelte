@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import GroupMenu from '../keys/GroupMenu.svelte'
   import BesideLines from './BesideLines.svelte'
   import ChannelList from './ChannelList.svelte'
   import LineList from './LineList.svelte'
@@ -18,6 +19,7 @@
 
 <BesideLines>
   {#snippet side()}
+    {#if connection.sentinel !== undefined}<GroupMenu {connection} />{/if}
     <Subscriptions {connection} {subscriptions} />
     <PublishForm {connection} />
     <ChannelList {connectionId} {subscriptions} />

@@ -6,6 +6,7 @@
   import NodeTag from '../../components/NodeTag.svelte'
   import { formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
+  import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const KINDS = ['channel', 'shard'] as const
@@ -19,15 +20,18 @@
 
   function submit(event: SubmitEvent) {
     event.preventDefault()
-    if (connection.environment !== 'production') return void publish()
-    app.layout.confirm({ title: text.askTitle(connection.name), lead: text.askLead(name), action: text.publish, run: () => void publish() })
+    const address = app.connections.addressOf(connection.connectionId)
+    const { group } = address.keyspace
+    if (connection.environment !== 'production') return void publish(address)
+    const where = group === undefined ? connection.name : `${connection.name} (${app.messages.keys.destination.group} ${group})`
+    app.layout.confirm({ title: text.askTitle(where), lead: text.askLead(name), action: text.publish, run: () => void publish(address) })
   }
 
-  async function publish() {
+  async function publish(address: KeyspaceAddress) {
     if (isSending) return
     isSending = true
     outcome = undefined
-    outcome = { kind, result: await app.bridge.call('pubsub.publish', { connectionId: connection.connectionId, kind, name, message }) }
+    outcome = { kind, result: await app.bridge.call('pubsub.publish', { ...address, kind, name, message }) }
     isSending = false
   }
 </script>

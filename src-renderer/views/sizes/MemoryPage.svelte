@@ -12,7 +12,7 @@
   const shownAt = $derived(chosen < (app.sizes.report?.shards.length ?? 0) ? chosen : ALL)
 </script>
 
-<SurveyFrame {connection}>
+<SurveyFrame {connection} hasMenu>
   {#snippet children(report)}
     {@const counted = shownAt === ALL ? [...report.shards.keys()] : [shownAt]}
     {#if report.shards.length > 1}

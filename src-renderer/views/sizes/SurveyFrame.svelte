@@ -8,9 +8,11 @@
   import { formatBytes, formatClock, formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import FilterFields from '../keys/FilterFields.svelte'
+  import KeyspaceMenu from '../keys/KeyspaceMenu.svelte'
   import WalkStrip from '../keys/WalkStrip.svelte'
 
-  const { connection, children }: { connection: ConnectionInfo; children: Snippet<[SizeReport]> } = $props()
+  /** `hasMenu`: the page around it has no menu of databases. */
+  const { connection, hasMenu = false, children }: { connection: ConnectionInfo; hasMenu?: boolean; children: Snippet<[SizeReport]> } = $props()
   const SAMPLES = [1, 10, 100, 1000]
   const PARTS = ['a', 'b', 'c']
   const MOST_TROUBLES = 6
@@ -26,6 +28,7 @@
 
   $effect(() => {
     const id = connectionId
+    void app.connections.shownId
     return untrack(() => sizes.watch(id))
   })
 
@@ -47,6 +50,7 @@
 
 <div class="survey">
   <form onsubmit={submit}>
+    {#if hasMenu}<KeyspaceMenu {connection} />{/if}
     <div class="filter"><FilterFields filter={sizes.filter} isCluster={connection.kind === 'cluster'} testId="sizes-filter" onchange={choose} /></div>
     <select class="input" data-testid="sizes-sample" aria-label={text.sample} title={text.sample} bind:value={sizes.oneIn}>
       {#each SAMPLES as each (each)}<option value={each}>{text.oneIn(formatCount(each))}</option>{/each}

@@ -79,7 +79,7 @@ describe('exchanging connections', () => {
     expect(JSON.stringify(profiles)).not.toContain('secret')
   })
 
-  it.each(['', '[]', '{}', '{"slotscopeConnections":2,"connections":[]}', 'null', '{"slotscopeConnections":1}'])('refuses what is no such file: %s', (text) => {
+  it.each(['', '[]', '{}', '{"slotscopeConnections":3,"connections":[]}', 'null', '{"slotscopeConnections":1}'])('refuses what is no such file: %s', (text) => {
     expect(() => readProfiles(text)).toThrow(/no list/)
   })
 })

@@ -1,0 +1,65 @@
+import { join } from 'node:path'
+import { formatAddress } from '../explorer/address.ts'
+import { ConnectFailure } from '../explorer/connect-failure.ts'
+import type { NetworkPath } from '../explorer/connect/network-path.ts'
+import { pathOfProfile } from '../explorer/connect/profile-path.ts'
+import { ProfileStore } from '../explorer/connect/profile-store.ts'
+import type { ConnectionProfile } from '../explorer/connect/profile.ts'
+import { firstToAnswer } from '../explorer/connect/seeds.ts'
+import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { appDataFolder } from '../sandbox/app-data.ts'
+import { askPassword } from './ask-password.ts'
+import { BadArgument } from './cli-once.ts'
+import type { CliOptions } from './cli-options.ts'
+import type { CliIo } from './io.ts'
+
+const DIAL_LIMIT_MS = 5000
+
+/**
+ * Fills the options from the saved connection of this name. -n, --user, --sentinel and --sentinel-user win over it. Its secrets are in the
+ * app's keychain, which only the app can read. The caller closes `options.path`.
+ * @throws BadArgument
+ */
+export async function useSavedConnection(name: string, options: CliOptions, io: CliIo): Promise<void> {
+  const profile = profileNamed(name, io)
+  const { tunnel, seeds, db = 0, trustsAnnounced } = profile
+  const needsSshPassword = tunnel !== undefined && tunnel.keyFile === undefined && tunnel.useAgent !== true
+  const sshPassword = needsSshPassword ? await askPassword(io, `Password of ${tunnel.username}@${tunnel.host}: `) : undefined
+  options.username ??= profile.username
+  options.sentinel ??= profile.sentinelGroup
+  options.sentinelUsername ??= profile.sentinelUsername
+  options.cluster = options.sentinel === undefined
+  if (options.username !== undefined) options.password ??= ''
+  if (!options.given.includes('-n')) options.db = db
+  try {
+    options.path = pathOfProfile({ ...profile, trustsAnnounced: trustsAnnounced || options.allowsForeignHosts }, { sshPassword })
+    const first = options.cluster && seeds.length > 1 ? await answeringSeed(seeds, options.path) : seeds[0]!
+    Object.assign(options, { host: first.host, port: first.port, moreSeeds: seeds.filter((seed) => seed !== first) })
+  } catch (error) {
+    throw error instanceof ConnectFailure ? new BadArgument(error.message, 'stderr') : error
+  }
+}
+
+function profileNamed(name: string, { env }: CliIo): ConnectionProfile {
+  const profiles = readSaved(join(appDataFolder({ env }), 'connections.json'))
+  const nameOf = (profile: ConnectionProfile): string => profile.name ?? formatAddress(profile.seeds[0]!)
+  const named = profiles.filter((profile) => nameOf(profile) === name)
+  if (named.length > 1) throw new BadArgument(`${named.length} saved connections are named '${name}'. Rename one of them in the app.`, 'stderr')
+  if (named.length === 0) throw new BadArgument(`No saved connection is named '${name}'. ${profiles.length === 0 ? 'None is saved.' : `There are: ${JSON.stringify(profiles.map(nameOf))}`}`, 'stderr')
+  return named[0]!
+}
+
+function readSaved(file: string): readonly ConnectionProfile[] {
+  try {
+    return new ProfileStore(file).list()
+  } catch (error) {
+    throw new BadArgument(`${file}: ${error instanceof Error ? error.message : String(error)}`, 'stderr')
+  }
+}
+
+function answeringSeed(seeds: readonly NodeAddress[], path: NetworkPath): Promise<NodeAddress> {
+  return firstToAnswer(seeds, async (seed) => {
+    (await path.dial(seed, DIAL_LIMIT_MS)).destroy()
+    return seed
+  })
+}

@@ -1,0 +1,47 @@
+import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { sameAddress } from '../../explorer/address.ts'
+import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
+import { BulkRefusal } from './trouble.ts'
+
+/**
+ * Whether two ways lead to the same keys. Addresses say little: one server has several, and two tunnels may end at the same one.
+ * @returns undefined if the users' rights don't allow to tell
+ * @throws BulkRefusal
+ */
+export async function isSameKeyspace(one: Reach, other: Reach): Promise<boolean | undefined> {
+  if (one.keyspace.db !== other.keyspace.db) return false
+  if (one.topology.kind === 'cluster' || other.topology.kind === 'cluster') return one.nodes.some(({ nodeId }) => other.nodes.some((node) => node.nodeId === nodeId))
+  const [primary, otherPrimary] = [one.primaries[0], other.primaries[0]]
+  if (primary === undefined || otherPrimary === undefined) return undefined
+  try {
+    const [ids, otherIds] = await Promise.all([idsOf(one), idsOf(other)])
+    if (ids.length > 0 && otherIds.length > 0) return ids.some((id) => otherIds.includes(id))
+    // A replica's clients say nothing of its primary.
+    const shares = one.keyspace.fromReplica === true ? undefined : await mayShareClients(one, other)
+    if (shares === false) return false
+    return sameAddress(primary, otherPrimary) ? true : undefined
+  } catch (error) {
+    throw error instanceof ConnectFailure ? new BulkRefusal(error.message) : error
+  }
+}
+
+/** A replica has its primary's replication id. Empty for a user without INFO. */
+async function idsOf(reach: Reach): Promise<string[]> {
+  const reply = await (await reach.sharedTo(reach.primaries[0]!)).send(['INFO'])
+  const info = parseInfoFields(reply.type === 'error' ? '' : (replyBytes(reply) ?? ''))
+  return [info.get('run_id'), info.get('master_replid')].filter((id) => id !== undefined)
+}
+
+/** A server numbers its clients in the order in which they come, so a number out of that order is another server's. */
+async function mayShareClients(one: Reach, other: Reach): Promise<boolean | undefined> {
+  const [first, between, last] = [await newClientId(one), await newClientId(other), await newClientId(one)]
+  return first === undefined || between === undefined || last === undefined ? undefined : first < between && between < last
+}
+
+async function newClientId(reach: Reach): Promise<bigint | undefined> {
+  const connection = await reach.open(reach.primaries[0]!)
+  const reply = await connection.send(['CLIENT', 'ID']).finally(() => connection.close())
+  return reply.type === 'integer' ? reply.value : undefined
+}
