@@ -1,20 +1,27 @@
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { Redis } from 'ioredis'
 import Papa from 'papaparse'
 import { expect } from 'vitest'
-import type { BulkOrder, JobReport } from '../../../src-main/contract/bulk.ts'
+import type { BulkOrder, BulkPreview, JobReport } from '../../../src-main/contract/bulk.ts'
 import type { CallArgument } from '../../../src-main/contract/contract.ts'
 import type { ScanSpeed } from '../../../src-main/contract/model.ts'
 import { type RunningSandbox, type SandboxOptions, startSandbox } from '../../../src-main/library.ts'
 import { createServices, type Services } from '../../../src-main/services/index.ts'
 import { startWebShell, type WebShell } from '../../../src-main/web/web-shell.ts'
 import { BridgePage } from '../../services/bridge-page.ts'
+import { startNodes, stopNodes, type TestNode } from '../../support/redis-nodes.ts'
 import { serverProgram, type ServerKind } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 
 const UPLOAD_BYTES = 512 * 1024
+
+export interface Standalone {
+  readonly id: string
+  readonly port: number
+  readonly client: Redis
+}
 
 /** The services with a page, and servers that the app did not start itself. */
 export class BulkLab {
@@ -24,7 +31,9 @@ export class BulkLab {
   #shell!: WebShell
   readonly #logged: string[] = []
   readonly #sandboxes: RunningSandbox[] = []
+  readonly #servers: TestNode[] = []
   readonly #clients: Redis[] = []
+  #fileCount = 0
 
   private constructor() {
     Object.assign(process.env, { SLOTSCOPE_HOME: this.home, XDG_DATA_HOME: this.home })
@@ -54,6 +63,19 @@ export class BulkLab {
     return this.#sandboxes.at(-1)!
   }
 
+  async standalone(kind: ServerKind): Promise<Standalone> {
+    const [server] = await startNodes(kind, 1, ['--save', ''])
+    this.#servers.push(server!)
+    return { id: await this.connect(server!.port), port: server!.port, client: this.client(server!.port) }
+  }
+
+  /** Connects as a new user with these rules. */
+  async connectAs({ client, port }: Standalone, rules: string): Promise<string> {
+    const username = rules.replaceAll(' ', '')
+    await client.call('ACL', 'SETUSER', username, 'on', '>secret', ...rules.split(' '))
+    return this.connect(port, { username, password: 'secret' })
+  }
+
   /** For one node. It may be killed, so the client doesn't dial again. */
   client(port: number): Redis {
     this.#clients.push(new Redis({ port, retryStrategy: () => null }).on('error', () => undefined))
@@ -79,8 +101,28 @@ export class BulkLab {
     }, 110_000)
   }
 
-  async run(connectionId: string, order: BulkOrder): Promise<JobReport> {
-    return this.ended(await this.start(connectionId, order))
+  async run(connectionId: string, order: BulkOrder, speed?: ScanSpeed): Promise<JobReport> {
+    return this.ended(await this.start(connectionId, order, speed))
+  }
+
+  async export(connectionId: string, format: 'jsonl' | 'csv' = 'jsonl', speed?: ScanSpeed): Promise<{ job: JobReport; file: Buffer }> {
+    const job = await this.run(connectionId, { kind: 'export', filter: { pattern: '' }, format, path: join(this.home, `export-${++this.#fileCount}`) }, speed)
+    return { job, file: readFileSync(job.saved!.path) }
+  }
+
+  copy(connectionId: string, targetId: string, more: Partial<Extract<BulkOrder, { kind: 'copy' }>> = {}, speed?: ScanSpeed): Promise<JobReport> {
+    return this.run(connectionId, { kind: 'copy', filter: { pattern: '' }, targetId, oldPrefix: '', newPrefix: '', replaces: false, ...more }, speed)
+  }
+
+  async previewOf(connectionId: string, file: Buffer): Promise<BulkPreview> {
+    const previewId = String(++this.#fileCount)
+    await this.upload(file)
+    await this.page.value('bulk.preview', { previewId, connectionId, speed: 'fast' })
+    return until('the file is read', () => this.page.events('bulk.previewed').find((preview) => preview.previewId === previewId && preview.isOver))
+  }
+
+  async reasons({ jobId }: JobReport): Promise<string[]> {
+    return (await this.page.value('bulk.problems', { jobId })).map(({ key, reason }) => `${key}: ${reason}`)
   }
 
   async upload(file: Buffer): Promise<void> {
@@ -108,9 +150,15 @@ export class BulkLab {
     for (const client of this.#clients) client.disconnect()
     await Promise.all([this.#shell.close(), this.services.close()])
     await Promise.all(this.#sandboxes.map((sandbox) => sandbox.stop()))
+    await stopNodes(this.#servers)
     rmSync(this.home, { recursive: true, force: true })
     expect(this.#logged).toEqual([])
   }
+}
+
+/** The verdict, and then the remarks. */
+export function verdictOf({ state, remarks }: JobReport): string[] {
+  return [state, ...remarks.map(({ text }) => text)]
 }
 
 /** Writes keys that a node serves. @returns their names */

@@ -108,5 +108,5 @@ it('an import does not call itself complete when a primary dies after it has con
   await until('it has written keys', async () => (await dying!.client.dbsize()) > 0)
   await sandbox.kill(dying!.port)
   await held!.client.call('CLIENT', 'UNPAUSE')
-  expect(await lab.ended(jobId)).toMatchObject({ state: 'incomplete', total: { done: 60 }, remarks: [{ node: { port: dying!.port }, text: expect.stringContaining('may be lost') }] })
+  expect(await lab.ended(jobId)).toMatchObject({ state: 'incomplete', total: { done: 60 }, remarks: [{ node: { port: dying!.port }, text: expect.stringContaining('may be lost') }, { text: expect.stringContaining('could not be read back') }] })
 })

@@ -65,7 +65,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
     await expectAllDone(await copy(cluster.id, valkey.id))
     const byElements = await copy(valkey.id, redis.id)
     await expectAllDone(byElements)
-    expect(byElements.remarks).toMatchObject([{ text: expect.stringContaining('element by element') }])
+    expect(byElements.remarks).toMatchObject([{ text: expect.stringContaining('element by element') }, { text: expect.stringContaining('idle time'), keys: ['t:stream'] }])
     expect(await contentsOf([redis.client])).toEqual(original)
 
     expect(await lab.page.call('bulk.start', { connectionId: redis.id, order: { kind: 'copy', filter: ALL, targetId: cluster.id, oldPrefix: '', newPrefix: '', replaces: true }, speed: 'fast' })).toMatchObject({ code: 'READ_ONLY' })
@@ -89,7 +89,8 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
   it('come back from CSV, and what is too large for a cell is reported both ways', async () => {
     const { job, file } = await exported(cluster.id, 'csv')
     expect(job).toMatchObject({ state: 'incomplete', total: { done: original.size - 6, failed: 6 } })
-    expect(await lab.import(redis.id, file)).toMatchObject({ state: 'incomplete', total: job.total, remarks: [{ text: expect.stringContaining('was incomplete') }] })
+    const imported = await lab.import(redis.id, file)
+    expect([imported.state, imported.total, imported.remarks.filter(({ isGap }) => isGap)]).toMatchObject(['incomplete', job.total, [{ text: expect.stringContaining('was incomplete') }]])
     expect(await contentsOf([redis.client])).toEqual(new Map([...original].filter(([key]) => !key.startsWith('big:'))))
   })
 
