@@ -166,7 +166,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
 
     it('exports large values without WATCH, and notices one that changes', async () => {
       await writeLargeKeys(redis.client)
-      const id = await lab.connectAs(redis, '~* +@read +@connection')
+      const id = await lab.connectAs(redis, '~* +@read +@connection +info')
       const { job, file } = await lab.export(id)
       expect([await lab.reasons(job), verdictOf(await lab.import(valkey.id, file))]).toEqual([[], ['complete']])
       expect(await contentsOf([valkey.client])).toEqual(await contentsOf([redis.client]))
