@@ -42,6 +42,7 @@ const OF_JOBS: readonly Rule[] = [
   [/^This primary was not scanned to its end.*$/, '这个主节点没有扫描完，上面可能还有这样的键。'],
   [/^This primary could not be checked afterwards.*$/, '事后无法复查这个主节点，已删除的键可能随它或它的副本重新出现。'],
   [/^This primary failed or was replaced during the job.*$/, '这个主节点在任务期间发生故障或被取代，它已确认的写入可能丢失。'],
+  [/^This primary failed or was replaced while it was read.*$/, '这个主节点在读取期间发生故障或被取代，它当时丢失的键不在结果中。'],
   [/^The scan of this shard began anew here.*$/, '发生故障转移或连接中断后，该分片的扫描在此节点重新开始。'],
   [/^Some slots have no primary, so nobody could be asked.*$/, '有些槽没有主节点，无法查询其中的键。'],
   [/^Slots were moving, so the scan may have missed keys\.$/, '有槽正在迁移，扫描可能漏掉了一些键。'],
@@ -85,7 +86,7 @@ const OF_KEYS: readonly Rule[] = [
 ]
 
 const OF_FILES: readonly Rule[] = [
-  [/^the column "(.*)" looks like (an expiry|a field or member|a type|a database), but.*$/, (name, what) => `列“${name}”${COLUMNS[what]}，或删去此列。`],
+  [/^the column "(.*)" looks like (an expiry|a field or member|a type|a database), but.*$/, (name, what) => `列“${name}”${COLUMNS[what]}；如果它另有含义，请删去此列。`],
   [/^this file holds keys and DUMP payloads in hex.*$/, '文件中是十六进制的键和 DUMP 数据，一些其他的 Redis 图形工具这样导出。请用生成它的工具导入。'],
   [/^this file is a list of commands, not a table; run it with: (.+)$/, (line) => `这是命令列表，不是表格。请这样运行它：${line}`],
   [/^its ttl looks like a Unix time.*$/, 'ttl 像是 Unix 时间，而它应当是键剩余的秒数'],

@@ -64,7 +64,34 @@ describe('a table to import', () => {
     ])
   })
 
+  it.each([
+    ...['ttl_ms', 'pttl', 'TTL in seconds', 'expires_at', 'expireAt', 'Expiration date', 'keyTTL', 'timeout', 'Valid until', 'Time to live', '有效期'].map((name) => [name, 'an expiry']),
+    ...['field', 'Field name', 'hashKey', 'member', 'score', '字段'].map((name) => [name, 'a field']),
+    ...['Data type', 'key_type', 'datatype', '数据类型'].map((name) => [name, 'a type']),
+    ...['database', 'DB', 'db_index', 'dbNumber', '数据库'].map((name) => [name, 'a database']),
+  ])('is refused for the column %s, which looks like %s', async (name, what) => {
+    await expect(read(`key,${name},value\na,1,b\n`)).rejects.toThrow(`the column "${name}" looks like ${what}`)
+  })
+
+  it('may have other columns', async () => {
+    expect(await read('key,value,Owner,description,settled,feedback,size,\na,1,b,c,d,e,f,\n')).toEqual(['2 a=1'])
+  })
+
+  it('has no Unix time taken for a TTL', async () => {
+    expect(await read(`key,value,expiry\na,1,${Math.round(Date.now() / 1000)}\nb,2,31536000\n`)).toEqual([expect.stringMatching(/^2: its ttl looks like a Unix time/), '3 b=2'])
+  })
+
+  it('keeps its quotes, unless it has the columns of an export', async () => {
+    expect(await read('key,type,value\na,string,"""C:\\temp"""\n\'tis\',string,\'tis\'\n')).toEqual(['2 a="C:\\temp"', "3 'tis'='tis'"])
+    expect(await read('Node;Slot;Key;Type;TTL;Value\n;;"""=1""";string;;"""007"""\n')).toEqual(['2 =1=007'])
+  })
+
+  it('has a row that repeats the header counted', async () => {
+    expect(await read('key,value\nkey,value\nb,2\n')).toEqual(['2: header', '3 b=2'])
+  })
+
   it('has no key made of its row of totals', async () => {
+    expect(await read('key,type,ttl,value,slot,node,note\nTotal,,60,,,,\n')).toEqual(['2: it looks like a row of totals'])
     expect(await read('key,value,ttl\ntotal,5,60\nTotal,,60\n')).toEqual(['2 total=5', '3: it looks like a row of totals'])
   })
 
@@ -72,7 +99,7 @@ describe('a table to import', () => {
     expect(await read('key,type,ttl,value,slot,node,note\r\na,string,,whole,1,n,\r\nb,string,,hal')).toEqual(['2 a=whole', '3: it is cut off', FLAWS.cut])
   })
 
-  it.each([['no header', 'a,1\nb,2\n'], ['same meaning', 'key,value,Value\n'], ['UTF-8', Buffer.from('key,value\nk,\xe9t\xe9\n', 'latin1')], ['workbook', 'PK\x03\x04'], ['empty', ''], ['one JSON document', '[\n{"key":"a"}]']])('is refused with the cause: %s', async (cause, file) => {
+  it.each([['no header', 'a,1\nb,2\n'], ['same meaning', 'key,value,Value\n'], ['UTF-8', Buffer.from('key,value\nk,\xe9t\xe9\n', 'latin1')], ['DUMP payloads in hex', '61,00036f6e650c00cd2583b4a692df57,-1\n'], ['list of commands', 'SET a "b"\nHSET h f v\n'], ['workbook', 'PK\x03\x04'], ['empty', ''], ['one JSON document', '[\n{"key":"a"}]']])('is refused with the cause: %s', async (cause, file) => {
     await expect(read(file)).rejects.toThrow(cause)
   })
 })
@@ -91,6 +118,11 @@ describe('JSON Lines to import', () => {
     expect(await read(HEAD + part(1, true))).toEqual(['2 big=1', missing, FLAWS.cut])
     expect(await read(HEAD + part(1, true) + part(3, true) + part(4, false) + end(1))).toEqual(['2 big=1', missing])
     expect(await read(HEAD + end(1, false))).toEqual([FLAWS.incomplete, FLAWS.miscounted])
+  })
+
+  it('have no expiry in seconds taken for one that has passed, and no field with two values', async () => {
+    expect(await read('{"key":"a","value":"1","expiresAtMs":1900000000}\n{"key":"h","type":"hash","value":[["f","1",60]]}\n{"key":"h","type":"Hash","value":[["f","1"],["f","2"]]}\n'))
+      .toEqual([expect.stringMatching(/^1: its expiry is not/), expect.stringMatching(/^2: its expiry is not/), expect.stringMatching(/^3: it has a field or member twice/)])
   })
 
   it('have no field that is passed over in silence', async () => {

@@ -18,7 +18,7 @@ export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean)
   await withCheckedWrites(job, order.replaces, async (writer, check) => {
     const reader = new KeyReader(job.reader)
     const copy = new Copy(job, order, isSamePlace, { reader, writer, check })
-    job.remarkOnMoves(await job.scan(order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close()))
+    await job.scanToRead(order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close())
     copy.finish()
   })
 }

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../../explorer/address.ts'
+import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import { displayText } from '../../explorer/display-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
@@ -41,6 +42,12 @@ export interface Delivery {
   readonly answeredAtMs: number
 }
 
+interface Contact {
+  readonly connection: NodeConnection
+  /** Undefined for a user without INFO. */
+  readonly runId: string | undefined
+}
+
 /** A failover takes less with the usual node timeout. Without replicas there is none to wait for. */
 const PATIENCE_MS = { withReplicas: 25_000, without: 3000 }
 const RETRY_MS = 300
@@ -63,8 +70,8 @@ export class Courier {
   readonly isHalted: () => boolean
   /** By shard. It holds across batches, or each of them would wait anew for a node that stays down. */
   readonly #giveUpAtMs = new Map<string | undefined, number>()
-  /** The connection over which each node first answered. */
-  readonly #answered = new Map<string, { readonly node: NodeLabel; readonly connection: Promise<NodeConnection | undefined> }>()
+  /** How each node first answered. */
+  readonly #answered = new Map<string, { readonly node: NodeLabel; readonly contact: Promise<Contact | undefined> }>()
   readonly #labels = new WeakMap<NodeAddress, NodeLabel>()
 
   constructor(reach: Reach, speed: ScanSpeed, isHalted: () => boolean) {
@@ -105,21 +112,39 @@ export class Courier {
     return [...this.#answered.values()].map(({ node }) => node)
   }
 
+  /** Lets `shakenNodes` cover the primaries from now on, also before they get a command. */
+  async meetPrimaries(): Promise<void> {
+    await Promise.all(this.reach.primaries.map(async (node) => {
+      const contact = this.#contact(node)
+      if ((await contact) !== undefined) this.#answered.set(formatAddress(node), { node, contact })
+    }))
+  }
+
   /** The nodes that have answered and then failed or lost their role. What they confirmed may be lost. */
   async shakenNodes(): Promise<NodeLabel[]> {
     await this.reach.lookNow()
-    const shaken = await Promise.all([...this.#answered.values()].map(async ({ node, connection }) => {
-      const isPrimary = this.reach.nodes.some((each) => sameAddress(each, node) && each.role === 'primary')
-      return isPrimary && (await unlessLost((await connection)?.send(['PING']))) !== undefined ? [] : [node]
+    const shaken = await Promise.all([...this.#answered.values()].map(async ({ node, contact }) => {
+      const isPrimary = [...this.reach.primaries, ...this.reach.nodes.filter(({ role }) => role === 'primary')].some((each) => sameAddress(each, node))
+      return isPrimary && (await this.#isSameProcess(node, await contact)) ? [] : [node]
     }))
     return shaken.flat()
+  }
+
+  /** A server that closes an idle connection has lost nothing. */
+  async #isSameProcess(node: NodeLabel, first: Contact | undefined): Promise<boolean> {
+    if ((await unlessLost(first?.connection.send(['PING']))) !== undefined) return true
+    return first?.runId !== undefined && first.runId === (await this.#contact(node))?.runId
+  }
+
+  #contact(at: NodeAddress): Promise<Contact | undefined> {
+    return unlessLost(this.reach.sharedTo(at).then(async (connection) => ({ connection, runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id') })))
   }
 
   #note(routed: readonly Routed[], troubledShards: ReadonlySet<string | undefined>): void {
     for (const at of new Set(routed.filter(({ reply }) => reply.type !== 'error').map((each) => each.at!))) {
       const node = this.labelOf(at)!
       if (!troubledShards.has(node.shard)) this.#giveUpAtMs.delete(node.shard)
-      if (!this.#answered.has(formatAddress(at))) this.#answered.set(formatAddress(at), { node, connection: unlessLost(this.reach.sharedTo(at)) })
+      if (!this.#answered.has(formatAddress(at))) this.#answered.set(formatAddress(at), { node, contact: this.#contact(at) })
     }
     for (const shard of troubledShards) {
       if (!this.#giveUpAtMs.has(shard)) this.#giveUpAtMs.set(shard, performance.now() + PATIENCE_MS[this.reach.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'])

@@ -116,6 +116,14 @@ export class Job {
     return last
   }
 
+  /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
+  async scanToRead(filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
+    await this.reader.meetPrimaries()
+    this.remarkOnMoves(await this.scan(filter, onKeys))
+    if (this.isHalted()) return
+    for (const node of await this.reader.shakenNodes()) this.remark({ text: 'This primary failed or was replaced while it was read, so keys that it lost then are missing.', node, isGap: true })
+  }
+
   /** Counts the keys that still match. */
   async check(filter: KeyFilter, scanned: WalkProgress): Promise<WalkProgress> {
     this.#isChecking = true

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import * as v from 'valibot'
+import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import { bytesFromText } from '../../engine/text.ts'
 import { type Field, fieldExpiriesOf, type Piece, type StreamState, type Value } from './piece.ts'
@@ -58,7 +59,7 @@ export function pieceOfJson(data: unknown): Piece {
   if (!parsed.success) throw new KeyTrouble(`its field "${(v.getDotPath(parsed.issues[0]) ?? 'key').slice(0, 40)}" is missing, wrong or unknown`)
   const { key, type, expiresAtMs, part, more, value } = parsed.output
   refuseAncient([expiresAtMs ?? Infinity])
-  return { key, type, value: valueOfJson(type, value, part === 1 && !more), expiresAtMs: expiresAtMs ?? undefined, part, hasMore: more }
+  return { key, type, value: valueOfJson(asciiLower(type), value, part === 1 && !more), expiresAtMs: expiresAtMs ?? undefined, part, hasMore: more }
 }
 
 /** @param isWhole a part of a value may be empty, but not all of it @throws KeyTrouble */

@@ -78,11 +78,13 @@ async function* piecesOf(connection: NodeConnection, ask: Ask, sighting: Sightin
   }
   const isSame = digest === undefined || digest.equals(await digestOf(valuesOf(ask, sighting)))
   await confirmType(ask, sighting)
+  // The expiry of the last piece counts.
+  const lastExpiresAtMs = isWatched ? expiresAtMs : expiryIn(await ask(['PTTL', key]))
   if (isWatched) await confirmUntouched(connection)
-  else if (!isSame || (expiryIn(await ask(['PTTL', key])) === undefined) !== (expiresAtMs === undefined)) throw new KeyTrouble(CHANGED)
+  if (!isSame) throw new KeyTrouble(CHANGED)
   // Valkey still has a hash for a while after its last field has expired.
   if (isEmpty) throw new KeyTrouble('', 'gone')
-  yield { ...held!, hasMore: false }
+  yield { ...held!, expiresAtMs: lastExpiresAtMs, hasMore: false }
 }
 
 /** The empty transaction shows that the user may run one, and ends the watch on an earlier key. @returns false for a user who may only read */

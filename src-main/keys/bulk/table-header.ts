@@ -29,7 +29,7 @@ const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   ],
   [/\b(hash ?)?fields?(names?)?\b|\b(sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
   [/types?\b|\b(kind|typ)\b|类型/, 'a type', 'name it "type"'],
-  [/\b(redis)?db(index|num|number|id|no)?\b|data ?base|数据库|^库/, 'a database', 'make a file without it for each database and import that there'],
+  [/\b(redis)?db(index|num|number|id|no)?\b|data ?base|数据库|^库/, 'a database', 'make a file without this column for each database and import that there'],
 ]
 /** Files that have no header since they are no such table. */
 const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [
@@ -69,7 +69,7 @@ export function columnsOf({ cells, columns }: Header): TableColumns {
 function refuseTelling(cell: string): void {
   const words = asciiLower(cell.normalize('NFKC').replace(/(?<=[a-z])(?=[A-Z])/g, ' ')).replace(/[^\p{L}]+/gu, ' ')
   const [, what, advice] = TELLING.find(([pattern]) => pattern.test(words)) ?? []
-  if (what !== undefined) throw new BulkRefusal(`the column "${shown(cell)}" looks like ${what}, but would be ignored; ${advice}, or remove the column`)
+  if (what !== undefined) throw new BulkRefusal(`the column "${shown(cell)}" looks like ${what}, but would be ignored; ${advice}, or remove it if it means something else`)
 }
 
 function shown(cell: string): string {

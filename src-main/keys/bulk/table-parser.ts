@@ -81,8 +81,8 @@ export class TableParser implements ItemParser {
       if (key === undefined) throw new KeyTrouble('it has no key')
       if (cells.slice(names.length).some((each) => each !== '')) throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
       if (cells.length <= columns.get('value')!) throw new KeyTrouble('it has no cell for the value')
-      if (!isExport && cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble('it looks like a row of totals')
       if (cell('note') === CSV_NOTES.tooLarge) throw new KeyTrouble('the export left out its value, which was too large')
+      if (cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble('it looks like a row of totals')
       const type = asciiTrim(textFromBytes(bytesFromExact(cell('type')))) || 'string'
       const value = this.#valueOf(asciiLower(type), cell('value'))
       const hasQuotes = !isExport && (isQuoted(cell('key')) || (value.form === 'string' && isQuoted(cell('value'))))

@@ -1,8 +1,12 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { startNode, startNodes } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
-import { BulkLab, type Standalone, verdictOf } from './bulk-lab.ts'
+import { until } from '../../support/until.ts'
+import { BulkLab, fill, type Standalone, verdictOf } from './bulk-lab.ts'
 import { contentsOf, writeLargeKeys, writeSmallKeys } from './hostile-keys.ts'
 
 const KINDS = ['redis-6.2', 'redis-8.8', 'valkey-9'] as const
@@ -166,7 +170,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
 
     it('exports large values without WATCH, and notices one that changes', async () => {
       await writeLargeKeys(redis.client)
-      const id = await lab.connectAs(redis, '~* +@read +@connection +info')
+      const id = await lab.connectAs(redis, '~* +@read +@connection +cluster|nodes +info')
       const { job, file } = await lab.export(id)
       expect([await lab.reasons(job), verdictOf(await lab.import(valkey.id, file))]).toEqual([[], ['complete']])
       expect(await contentsOf([valkey.client])).toEqual(await contentsOf([redis.client]))
@@ -195,7 +199,39 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
     expect(await redis.client.mget('backend:1', 'backuser:1')).toEqual(['mine', 'v'])
   })
 
+  it('is incomplete if its source starts again empty, but not if it only closes the connection', async () => {
+    let server = (await startNodes('redis-8.8', 1, ['--save', '']))[0]!
+    try {
+      await fill(lab.client(server.port), 'k:', 5000)
+      const id = await lab.connect(server.port)
+      const copyWhile = async (meanwhile: () => Promise<unknown>): Promise<string[]> => {
+        await valkey.client.call('CLIENT', 'PAUSE', 100_000, 'WRITE')
+        const copying = lab.copy(id, valkey.id, { replaces: true })
+        await until('a write waits', async () => (await figureOf(valkey.client, 'blocked_clients')) > 0)
+        await meanwhile()
+        await valkey.client.call('CLIENT', 'UNPAUSE')
+        return verdictOf(await copying)
+      }
+      expect((await copyWhile(() => server.call('CLIENT', 'KILL', 'TYPE', 'normal')))[0]).toBe('complete')
+      expect(await copyWhile(async () => {
+        await server.crash()
+        server = await startNode('redis-8.8', server.port, ['--save', ''], server.folder)
+      })).toEqual(expect.arrayContaining(['incomplete', containing('while it was read')]))
+    } finally {
+      await server.stop()
+    }
+  })
+
   describe('of a file', () => {
+    it.each(['jsonl', 'csv'])('reads the first version of the format: %s', async (format) => {
+      const { client, id } = redis
+      expect(await lab.import(id, readFileSync(join(import.meta.dirname, `exports/format-1.${format}`)))).toMatchObject({ state: 'complete', total: { done: 9 } })
+      expect([await client.mget('=1+1', 'blank ', Buffer.from([0xff, 0])), await client.lrange('list', 0, -1), await client.smembers('set'), await client.zscore('zset', 'low'), await client.call('VCARD', 'vectors')])
+        .toEqual([['007', '"quoted"\n', 'a;b'], ['a', 'a'], ['m'], '-inf', 1])
+      expect([(await client.ttl('blank ')) > 1e9, await client.call('HEXPIRETIME', 'hash', 'FIELDS', 2, 'stays', 'goes')]).toEqual([true, [-1, expect.closeTo(3_598_551_635, -2)]])
+      expect(await client.xpending('stream', 'g', '-', '+', 10)).toEqual([['1-0', '', -1, expect.closeTo(2 ** 63, -5)], ['2-0', 'c', expect.any(Number), 1]])
+    })
+
     it('says which keys have expired, and counts expiries from now on request', async () => {
       const madeAtMs = Date.now() - 3_600_000
       const file = linesOf([
