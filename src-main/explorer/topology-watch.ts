@@ -18,6 +18,7 @@ import { pictureOf, samePicture } from './topology-picture.ts'
 import { TopologyHistory } from './topology-history.ts'
 import type { SentinelNote } from './topology-change.ts'
 import type { Topology, TopologyNode } from './topology.ts'
+import type { WatchConnection } from './watch-connection.ts'
 import { WatchConnections } from './watch-connections.ts'
 
 export interface TopologyWatchOptions {
@@ -291,7 +292,7 @@ export class TopologyWatch {
       return { ...this.clusterView(address, lines, parseInfoFields(info.ok ? info.text : '')), barred: barredAmong({ 'CLUSTER INFO': info }) }
     }
     const failure = failureOfReply(nodes.message, address) ?? new ConnectFailure('not-a-cluster', address, nodes.message)
-    if (failure.reason !== 'not-a-cluster' || this.options.allowStandalone !== true) throw failure
+    if (this.options.allowStandalone !== true || !(await lacksClusterMode(failure, connection))) throw failure
     return { address, report: await askServer(connection) }
   }
 
@@ -348,6 +349,13 @@ export class TopologyWatch {
       this.probing.delete(nodeId)
     }
   }
+}
+
+/** A server checks the user's rights before its own mode. HELLO tells the mode to every user. */
+async function lacksClusterMode({ reason }: ConnectFailure, connection: WatchConnection): Promise<boolean> {
+  if (reason !== 'no-permission') return reason === 'not-a-cluster'
+  const hello = await connection.askList('HELLO', '2')
+  return hello[hello.indexOf('mode') + 1] === 'standalone'
 }
 
 /** Fills in the asked node's address: a node that has not met any other does not know its own. */

@@ -105,7 +105,7 @@ export class Reach {
     const typed = this.nodes.find(({ nodeId }) => nodeId === watch.lookup(seed)?.nodeId)
     return {
       db: this.keyspace.db,
-      group: this.keyspace.group ?? sentinelGroups.find(({ primaryId }) => primaryId === primaries[0]?.nodeId)?.name,
+      group: this.keyspace.group ?? sentinelGroups.find(({ primaryId, promotedId = primaryId }) => promotedId === primaries[0]?.nodeId)?.name,
       isCluster: kind === 'cluster',
       servers,
       typedReplica: typed?.role === 'replica' && !servers.some(({ nodeId }) => nodeId === typed.nodeId) ? formatAddress(seed) : undefined,
@@ -170,10 +170,10 @@ export class Reach {
   #onlyPrimaryId(): string | undefined {
     const { shards, sentinelGroups = [] } = this.topology
     const { group } = this.keyspace
-    if (group !== undefined) return sentinelGroups.find(({ name }) => name === group)?.primaryId
-    if (shards.length === 1) return shards[0]!.primaryId
     const seedId = this.#seedId
-    return shards.find(({ primaryId, replicaIds }) => seedId !== undefined && (primaryId === seedId || replicaIds.includes(seedId)))?.primaryId
+    const shard = shards.length === 1 ? shards[0] : shards.find(({ primaryId, replicaIds }) => seedId !== undefined && [primaryId, ...replicaIds].includes(seedId))
+    const watched = sentinelGroups.find(({ name, primaryId }) => (group === undefined ? primaryId === shard?.primaryId : name === group))
+    return watched?.promotedId ?? watched?.primaryId ?? (group === undefined ? shard?.primaryId : undefined)
   }
 
   get #seedId(): string | undefined {

@@ -57,7 +57,7 @@ export class Deployment {
       viewOf: asked,
       lines,
       clusterInfo: new Map([['cluster_state', stateOf(lines, first.isSentinel)]]),
-      sentinelGroups: groups.length === 0 ? undefined : groups.map((group) => ({ ...group, primaryId: ids.get(group.primaryId) ?? group.primaryId })),
+      sentinelGroups: groups.length === 0 ? undefined : groups.map((group) => ({ ...group, primaryId: ids.get(group.primaryId) ?? group.primaryId, promotedId: group.promotedId && ids.get(group.promotedId) })),
     }
   }
 

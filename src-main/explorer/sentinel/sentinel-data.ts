@@ -8,6 +8,8 @@ export interface SentinelGroup {
   readonly name: string
   /** The primary's node id, as the sentinel with the newest configuration says. */
   readonly primaryId: string
+  /** The replica that a running failover has promoted. Sentinels send clients there before they call it the primary. */
+  readonly promotedId?: string | undefined
   /** How many sentinels must agree that the primary is down. */
   readonly quorum: number
   readonly downAfterMs: number

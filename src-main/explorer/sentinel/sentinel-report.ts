@@ -21,6 +21,7 @@ export interface GroupReport {
   readonly downAfterMs: number
   readonly failoverTimeoutMs: number
   readonly primary: WatchedServer
+  readonly promoted?: NodeAddress | undefined
   readonly replicas: readonly WatchedServer[]
   readonly others: readonly OtherSentinel[]
   readonly opinion: SentinelOpinion
@@ -59,12 +60,14 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
   if (name === undefined || primary === undefined) return undefined
   const [replicas, sentinels] = await Promise.all([connection.askList('SENTINEL', 'SLAVES', name), connection.askList('SENTINEL', 'SENTINELS', name)])
   const others = sentinels.map(fieldsOf)
+  const promoted = master.get('failover-state') === 'reconf_slaves' ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted')) : undefined
   return {
     name: visibleText(name),
     quorum: countIn(master, 'quorum'),
     downAfterMs: countIn(master, 'down-after-milliseconds'),
     failoverTimeoutMs: countIn(master, 'failover-timeout'),
     primary,
+    promoted: promoted && addressOf(promoted.get('ip'), promoted.get('port')),
     replicas: replicas.flatMap((replica) => watchedIn(fieldsOf(replica), primary.address) ?? []),
     others: others.flatMap((other) => otherIn(other) ?? []),
     opinion: {
