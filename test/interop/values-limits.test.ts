@@ -144,6 +144,22 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
       expect([await source.call('DBSIZE'), await target.call('DBSIZE')]).toEqual([0, 6])
     })
 
+    it('a user with a key pattern and without RESTORE renames hashes whose tables are growing', async () => {
+      const { rename } = await as('~{b}*', '~{a}*', '+@all', '-restore')
+      for (const count of [513, 900, 1025, 1800, 2049]) {
+        await Promise.all(Array.from({ length: count }, (_, at) => source.call('HSET', `{b}${count}`, at, 'v'.repeat(70))))
+        expect([count, await rename(`{b}${count}`, `{a}${count}`), await target.call('HLEN', `{a}${count}`)]).toEqual([count, 'done', count])
+      }
+    })
+
+    it.runIf(kind === 'redis-8.8')('renames a vector set and an array into another slot', async () => {
+      const { rename } = await as('~*', '+@all')
+      for (let at = 1; at < 50; at++) await source.call('VADD', '{b}vectors', 'VALUES', 2, at, 1, `v${at}`)
+      await source.call('ARSET', '{b}array', 5, 'v')
+      expect([await rename('{b}vectors', '{a}vectors'), await rename('{b}array', '{a}array')]).toEqual(['done', 'done'])
+      expect([await target.call('VCARD', '{a}vectors'), await target.call('ARGET', '{a}array', 5), await source.call('DBSIZE')]).toEqual([49, 'v', 0])
+    })
+
     it('a rename without RESTORE leaves a stream whose pending entries it can’t copy', async () => {
       const { rename } = await as('~*', '+@all', '-restore')
       for (const id of ['1-1', '2-1']) await source.call('XADD', '{b}x', id, 'f', 'v')
