@@ -40,7 +40,7 @@ export const figuresEn = {
       headings: { ops: 'Ops/s', hits: 'Hits', lag: 'Lag', evictions: 'Evicted/s' },
       processTitle: 'Processor (process)',
       nothing: 'Not known',
-      ownHits: 'Includes Slotscope’s own lookups',
+      ownHits: 'With Slotscope’s lookups',
       ownHitsWhy: 'The hit rate includes Slotscope’s own lookups, also in other monitoring: 2 hits for each key in sight in Keys every 3 s, and 2 or more for each key that a survey or a bulk job reads.',
       noReads: 'No key was looked up',
       noReplicas: 'No replica is shown',

@@ -9,7 +9,7 @@ export const VALUES: readonly Rule[] = [
   [/^The entries of a stream can’t be changed\.$/, '流的条目不能修改。'],
   [/^The new name is in another slot, and only keys of up to (\d+) MB /, (size) => `新键名属于另一个槽，只有不超过 ${size} MB 的键才能移过去。如果新键名的哈希标签相同，则不限大小。`],
   [/^The copy under the new name was gone at once/, '新键名下的副本随即消失了，例如节点正在淘汰键。原键名保持不变。'],
-  [/^RESTORE is refused, and a copy made with other commands /, 'RESTORE 被拒绝，而用其他命令生成的副本的待确认条目与原键不同。原键名保持不变。'],
+  [/^RESTORE is refused, and other commands can’t copy /, 'RESTORE 被拒绝，而其他命令无法完整复制这个流的待确认条目或 IDMP 状态。原键名保持不变。'],
   [/^RESTORE is refused, and the key can’t be copied element by element: (.*)$/s, (why) => `RESTORE 被拒绝，也无法逐个元素复制这个键：${why}`],
   [/^The list has several items with this value\. /, '列表中有多个元素是这个值。只有有权运行 EVAL，或 WATCH 和 MULTI 的用户才能编辑这一个。'],
   [/^An item of this size can only be removed /, '这么大的元素只能在脚本或事务中用 LSET 移除。'],

@@ -152,6 +152,13 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
       }
     })
 
+    it.runIf(kind === 'redis-8.8')('a rename without RESTORE leaves a stream that knows its producers’ ids', async () => {
+      const { rename } = await as('~*', '+@all', '-restore')
+      await source.call('XADD', '{b}x', 'IDMP', 'producer', 'first', '*', 'f', 'v')
+      await expect(rename('{b}x', '{a}x')).rejects.toThrow('IDMP')
+      expect([await source.call('XLEN', '{b}x'), await target.call('DBSIZE')]).toEqual([1, 0])
+    })
+
     it.runIf(kind === 'redis-8.8')('renames a vector set and an array into another slot', async () => {
       const { rename } = await as('~*', '+@all')
       for (let at = 1; at < 50; at++) await source.call('VADD', '{b}vectors', 'VALUES', 2, at, 1, `v${at}`)

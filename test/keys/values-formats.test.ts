@@ -75,10 +75,10 @@ describe('bombs', { timeout: 120_000 }, () => {
 
 describe('editing', () => {
   it('any bytes come back the same from the page', () => {
-    const piece = fc.oneof(fc.constantFrom('\r\n', '\n', '\r', '\ufeff', '\u200b', '"', '\\', ' ', '键'), fc.string({ unit: 'binary', maxLength: 2 }))
+    const piece = fc.oneof(fc.constantFrom('\r\n', '\n', '\r', '\ufeff', '\u200b', '\u200d', '"', '\\', ' ', '键'), fc.string({ unit: 'binary', maxLength: 2 }))
     const bytes = fc.oneof(fc.uint8Array().map((each) => Buffer.from(each)), fc.array(piece).map((pieces) => Buffer.from(pieces.join(''))))
     fc.assert(fc.property(bytes, (value) => {
-      const { editable } = safePayload(plainView(wholeStretch(value), plainFormatOf(wholeStretch(value)), 0))
+      const { editable } = safePayload(plainView(wholeStretch(value), plainFormatOf(wholeStretch(value)), 0), true)
       // A text field turns each CR into LF.
       expect(bytesFromTyped({ ...editable!, text: editable!.text.replace(/\r\n?/g, '\n') })).toBe(value.toString('latin1'))
     }), { numRuns: 2000 })

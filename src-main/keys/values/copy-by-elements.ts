@@ -1,17 +1,18 @@
-import { replyItems } from '../../engine/resp/reply-value.ts'
-import { fieldMap } from '../../explorer/key-spec.ts'
 import { Courier } from '../bulk/courier.ts'
+import { isGap } from '../bulk/findings.ts'
 import { KeyReader } from '../bulk/key-reader.ts'
-import { KeyWriter } from '../bulk/key-writer.ts'
-import type { Result } from '../bulk/trouble.ts'
-import { bytesOf, type KeyLine, ValueRefusal } from './key-line.ts'
+import { KeyWriter, type WriteResult } from '../bulk/key-writer.ts'
+import { type KeyLine, ValueRefusal } from './key-line.ts'
 import type { EditOutcome } from './value-data.ts'
 
-/** Copies one key as a bulk copy does where RESTORE is refused. It appears whole or not at all, and overwrites nothing. @throws ValueRefusal */
-export async function copyByElements(source: KeyLine, target: KeyLine): Promise<EditOutcome> {
+/**
+ * Copies one key as a bulk copy does where RESTORE is refused. It overwrites nothing.
+ * @returns `lacking` for a copy of a stream without some of its state @throws ValueRefusal
+ */
+export async function copyByElements(source: KeyLine, target: KeyLine): Promise<EditOutcome | 'lacking'> {
   const courier = new Courier(source.reach, 'fast', () => false)
   const writer = new KeyWriter(courier, false)
-  let result: Result | undefined
+  let result: WriteResult | undefined
   const reader = new KeyReader(courier)
   await reader.read([source.key], {
     miss: (_, missed) => (result = missed),
@@ -28,16 +29,21 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
       }
     },
   }).finally(() => reader.close())
-  const { outcome, reason } = result!
+  const { outcome, reason, losses = [] } = result!
   if (outcome === 'failed') throw new ValueRefusal(`RESTORE is refused, and the key can’t be copied element by element: ${reason}`)
+  if (losses.some(([finding, count]) => count > 0 && isGap(finding))) return 'lacking'
   return outcome === 'skipped' ? 'exists' : outcome
 }
 
-/** Commands can't make a pending entry whose message was deleted, so a copy of a stream may lack some. @throws ValueRefusal */
-export async function haveSameGroups(source: KeyLine, target: KeyLine): Promise<boolean> {
-  const [one, other] = await Promise.all([source, target].map(async (line) => {
-    const groups = (replyItems(await line.read(['XINFO', 'GROUPS', line.key])) ?? []).map(fieldMap)
-    return JSON.stringify(groups.map((group) => ['name', 'consumers', 'pending', 'last-delivered-id'].map((name) => bytesOf(group.get(name)))))
-  }))
-  return one === other
+/** Reads a key as a copy would, and keeps nothing. */
+export async function readThrough({ reach, key }: KeyLine): Promise<void> {
+  const reader = new KeyReader(new Courier(reach, 'fast', () => false))
+  await reader.read([key], {
+    // What keeps the key from being read stops the copy too, which says so.
+    miss: () => undefined,
+    takeWhole: () => Promise.resolve(),
+    takeLarge: async (_, pieces) => {
+      for await (const { hasMore } of pieces) if (!hasMore) return
+    },
+  }).finally(() => reader.close())
 }

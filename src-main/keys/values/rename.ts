@@ -6,7 +6,7 @@ import { FOREIGN_DUMP } from '../bulk/key-writer.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { type Clip, clipOf, isWhole, readClipped } from './clipped-read.ts'
-import { copyByElements, haveSameGroups } from './copy-by-elements.ts'
+import { copyByElements, readThrough } from './copy-by-elements.ts'
 import { readHead } from './key-head.ts'
 import { accepted, bytesOf, type Command, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { DELETIONS, deletionOf, isBarred } from './rights.ts'
@@ -18,9 +18,10 @@ const MOST_MEMORY_BYTES = 8 * WHOLE_BYTES
 const TOO_LARGE = `The new name is in another slot, and only keys of up to ${WHOLE_BYTES / 1024 / 1024} MB are moved there. A name with the same hash tag works for any size.`
 
 const NOT_KEPT = 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.'
-const OTHER_GROUPS = 'RESTORE is refused, and a copy made with other commands did not have the same pending entries. The key keeps its name.'
+const LACKING = 'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.'
 /** By how much two readings of one expiry may differ, beyond the time that they took. */
 const EXPIRY_SLACK_MS = 50
+const MOST_READS = 3
 
 /** A key as it was before it was copied. */
 interface Original {
@@ -46,13 +47,15 @@ export async function rename(line: KeyLine, to: Bytes): Promise<EditOutcome> {
 
 /** No command does this. So the key is copied, and deleted only if the copy is there and the key is still the same. */
 async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome> {
-  const original = await readOriginal(source)
-  if (original === undefined) return 'gone'
+  const seen = await readOriginal(source)
+  if (seen === undefined) return 'gone'
   if ((await readHead(target)).type !== 'none') return 'exists'
-  const restored = await writeOnce(target, [['RESTORE', target.key, String(Math.max(0, original.ttlMs)), original.dump.bytes]], outcomeOfRestore)
+  const restored = await writeOnce(target, [['RESTORE', target.key, String(Math.max(0, seen.ttlMs)), seen.dump.bytes]], outcomeOfRestore)
+  const original = restored === 'refused' && seen.head.type === 'hash' ? await settled(source, seen) : seen
+  if (original === undefined) return 'gone'
   const copied = restored === 'refused' ? await copyByElements(source, target) : restored
-  if (copied !== 'done') return copied
-  const end = await finish(source, target, original, restored === 'refused').catch((error: unknown) => {
+  if (copied !== 'done' && copied !== 'lacking') return copied
+  const end = await (copied === 'done' ? finish(source, target, original) : takeBack(source, target)).catch((error: unknown) => {
     // The user must hear of the copy, whatever has kept the old key from being deleted.
     if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'both' as const
     throw error
@@ -77,6 +80,13 @@ async function readOriginal(source: KeyLine): Promise<Original | undefined> {
   return { head, dump, ttlMs, askedAtMs, expiry: expiry!, deletion }
 }
 
+/** Each lookup in a hash whose table is being resized moves some fields, and so changes its DUMP. Reading it ends the resizing. */
+async function settled(source: KeyLine, before: Original, readCount = 1): Promise<Original | undefined> {
+  await readThrough(source)
+  const now = await readOriginal(source)
+  return now === undefined || now.dump.version === before.dump.version || readCount === MOST_READS ? now : settled(source, now, readCount + 1)
+}
+
 function outcomeOfRestore(reply: RespValue): EditOutcome | 'refused' {
   if (reply.type === 'error' && reply.message.startsWith('BUSYKEY')) return 'exists'
   if (isBarred(reply) || (reply.type === 'error' && FOREIGN_DUMP.test(reply.message))) return 'refused'
@@ -85,19 +95,21 @@ function outcomeOfRestore(reply: RespValue): EditOutcome | 'refused' {
 }
 
 /** Looks at the copy, and deletes the original. @returns a refusal if no copy is left */
-async function finish(source: KeyLine, target: KeyLine, original: Original, isRebuilt: boolean): Promise<EditOutcome | ValueRefusal> {
+async function finish(source: KeyLine, target: KeyLine, original: Original): Promise<EditOutcome | ValueRefusal> {
   const { head, dump, deletion } = original
   const copy = await readHead(target)
   if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
   if (copy.type !== head.type || copy.length !== head.length) return 'both'
-  if (isRebuilt && head.type === 'stream' && !(await haveSameGroups(source, target))) {
-    const isOnlyCopy = (await readHead(source)).type === 'none'
-    return !isOnlyCopy && (await writeOnce(target, DELETIONS.map((name) => [name, target.key]), numberOf)) === 1 ? new ValueRefusal(OTHER_GROUPS) : 'both'
-  }
   const sameExpiry = await expiryCheck(source, original)
   if (sameExpiry === undefined) return 'both'
   const checks = [sameExpiry, { command: ['DUMP', source.key], version: dump.version, otherwise: 'both' } as const]
   return writeChecked(source, { checks, writes: [deletion], withoutTransaction: () => deleteUnwatched(source, target, original) })
+}
+
+/** Deletes a copy that is not good enough, unless the original has gone meanwhile. */
+async function takeBack(source: KeyLine, target: KeyLine): Promise<EditOutcome | ValueRefusal> {
+  if ((await readHead(source)).type === 'none') return 'both'
+  return (await writeOnce(target, DELETIONS.map((name) => [name, target.key]), numberOf)) === 1 ? new ValueRefusal(LACKING) : 'both'
 }
 
 /** @returns undefined if the expiry has changed already */

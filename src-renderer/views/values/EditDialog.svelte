@@ -8,6 +8,8 @@
   interface Props {
     title: string
     lead?: string
+    /** The only key that changes, if that is known. */
+    key?: string
     /** The label of the confirming button. */
     action: string
     isGrave?: boolean
@@ -16,7 +18,7 @@
     onclose: () => void
     children: Snippet
   }
-  const { title, lead, action, isGrave = false, isReady = true, run, onclose, children }: Props = $props()
+  const { title, lead, key, action, isGrave = false, isReady = true, run, onclose, children }: Props = $props()
   const app = getApp()
   let result = $state.raw<EditResult>()
   let isBusy = $state(false)
@@ -39,7 +41,7 @@
 <Dialog {title} {lead} {onclose} testId="value-dialog">
   <form class="form-stack" onsubmit={submit} bind:this={form}>
     {@render children()}
-    <WritesTo />
+    <WritesTo {key} />
     {#if problem}<p class="problem" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>

@@ -19,7 +19,7 @@
   }
 </script>
 
-<EditDialog title={field === undefined ? words.setExpiry : words.setFieldExpiry} lead={words.expiryLead} action={words.save} run={save} {onclose}>
+<EditDialog key={open.address.key} title={field === undefined ? words.setExpiry : words.setFieldExpiry} lead={words.expiryLead} action={words.save} run={save} {onclose}>
   <ExpiryField bind:ttlMs={chosenMs} oninput={() => (isTouched = true)} />
   {#if ttlMs !== undefined}<p class="value-faint" data-testid="value-expiry-kept">{words.expiryKept(formatTimeLeft(ttlMs))}</p>{/if}
 </EditDialog>

@@ -66,7 +66,7 @@
 
 {#if askedId !== undefined}
   {@const id = askedId}
-  <EditDialog title={words.acknowledgeTitle} lead={words.acknowledgeLead} action={words.acknowledge} run={() => open.edit({ kind: 'acknowledge', group, id })} onclose={() => (askedId = undefined)}>
+  <EditDialog key={open.address.key} title={words.acknowledgeTitle} lead={words.acknowledgeLead} action={words.acknowledge} run={() => open.edit({ kind: 'acknowledge', group, id })} onclose={() => (askedId = undefined)}>
     <p class="mono">{id}</p>
   </EditDialog>
 {/if}

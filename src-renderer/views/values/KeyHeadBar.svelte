@@ -85,7 +85,7 @@
     <label class="field"><span>{words.newName}</span><input class="input mono" name="name" bind:value={newName} required autofocus autocomplete="off" spellcheck="false" /></label>
   </EditDialog>
 {:else if asked === 'delete'}
-  <EditDialog title={words.deleteTitle} lead={words.deleteLead} action={words.delete} isGrave run={() => open.edit({ kind: 'delete' }, () => (open.draft = undefined))} onclose={close}>
+  <EditDialog key={open.address.key} title={words.deleteTitle} lead={words.deleteLead} action={words.delete} isGrave run={() => open.edit({ kind: 'delete' }, () => (open.draft = undefined))} onclose={close}>
     <p class="mono doomed"><bdi>{shownName}</bdi></p>
   </EditDialog>
 {/if}

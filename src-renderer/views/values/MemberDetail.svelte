@@ -66,12 +66,12 @@
 
 {#if asked?.what === 'remove'}
   {@const { version, text } = asked.seen}
-  <EditDialog title={words.removeTitles[place.type]} lead={open.head.value?.length === 1 && place.type !== 'stream' ? words.removeLastLead : words.removeLead} action={words.remove} isGrave run={() => open.edit({ kind: 'remove', place, version }, onback)} onclose={close}>
+  <EditDialog key={open.address.key} title={words.removeTitles[place.type]} lead={open.head.value?.length === 1 && place.type !== 'stream' ? words.removeLastLead : words.removeLead} action={words.remove} isGrave run={() => open.edit({ kind: 'remove', place, version }, onback)} onclose={close}>
     <p class="mono truncate"><bdi>{label}</bdi>{#if place.type === 'list'}{app.messages.app.colon}<bdi>{text.slice(0, 100)}</bdi>{/if}</p>
   </EditDialog>
 {:else if asked?.what === 'score' && place.type === 'zset'}
   {@const seenScore = asked.seen.score ?? ''}
-  <EditDialog title={words.setScore} action={words.save} run={() => open.edit({ kind: 'score', name: place.name, seenScore, score: score.trim() })} onclose={close}>
+  <EditDialog key={open.address.key} title={words.setScore} action={words.save} run={() => open.edit({ kind: 'score', name: place.name, seenScore, score: score.trim() })} onclose={close}>
     <!-- svelte-ignore a11y_autofocus -->
     <label class="field"><span>{words.score}</span><input class="input mono" name="score" bind:value={score} required autofocus autocomplete="off" /></label>
   </EditDialog>

@@ -93,7 +93,7 @@
 <Pager {cursors} onturn={(turned) => (cursors = turned)} next={latest.value?.next} isLoading={latest.isLoading} rowCount={rows.length} />
 
 {#if isAdding}
-  <EditDialog title={words.addTitles[type]} action={words.add} run={() => open.edit({ kind: 'add', member: memberOf(type, form) }, () => (form = emptyMemberForm()))} onclose={() => (isAdding = false)}>
+  <EditDialog key={open.address.key} title={words.addTitles[type]} action={words.add} run={() => open.edit({ kind: 'add', member: memberOf(type, form) }, () => (form = emptyMemberForm()))} onclose={() => (isAdding = false)}>
     <MemberFields {type} bind:form />
   </EditDialog>
 {/if}
