@@ -112,6 +112,36 @@ describe.skipIf(isMissing(CHROMIUM, 'bulk work in the page')).each(LOOKS)('bulk 
     expect(ttls.flat()).toEqual(Array(10).fill(expect.closeTo(2 * 86_400, -3)))
   })
 
+  it('an import shows its columns, its expiries and the target’s memory, and refuses a column that matters', { timeout: 240_000 }, async () => {
+    const choose = async (name: string, text: string): Promise<void> => {
+      await at('bulk-file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
+      await counted()
+    }
+    await choose('sessions.csv', 'key,value,expires_at\nsession:1,a,2027-01-01\n')
+    await at('bulk-name').fill('shop')
+    expect([await at('bulk-file-troubles').innerText(), await at('bulk-start').isDisabled()]).toEqual([expect.stringContaining('expires_at'), true])
+    await lookAt('refused', 'dialog')
+    await page.keyboard.press('Escape')
+
+    await nodes[0]!.config('SET', 'maxmemory-policy', 'allkeys-lru', 'maxmemory', '900mb')
+    await choose('odd.csv', `key,value,ttl,${MARKUP}\nodd:1 ,a,900,x\nodd:2,b,,x\nodd:2,c,,x\n`)
+    await expect.poll(() => at('bulk-memory').innerText(), WAIT).toContain('allkeys-lru')
+    expect([await at('bulk-columns').locator('code').allInnerTexts(), await at('bulk-file-remarks').locator('code').allInnerTexts()]).toEqual([['key', 'value', 'ttl', MARKUP], ['"odd:1 "', 'odd:2']])
+    await lookAt('columns', 'dialog')
+    await confirm()
+    await ended('import', 'incomplete')
+    await lookAt('findings', '#view-panel')
+
+    const madeAtMs = Date.now() - 3_600_000
+    const lines = [{ format: 'slotscope-keys', version: 1, madeAt: new Date(madeAtMs) }, { key: '{a}old', expiresAtMs: madeAtMs + 900_000, value: 'v' }, { end: true, keyCount: 1, isComplete: true }]
+    await choose('old.jsonl', lines.map((line) => JSON.stringify(line)).join('\n'))
+    await at('bulk-restart').check()
+    await lookAt('expiries', 'dialog')
+    await confirm()
+    await ended('import', 'complete')
+    expect(await nodes[2]!.ttl('{a}old')).toBeCloseTo(900, -3)
+  })
+
   it('one of three primaries dies in a delete, and the report says what is known of each key', { timeout: 240_000 }, async () => {
     const counts = await Promise.all(nodes.map((node) => node.dbsize()))
     await at('bulk-filter-pattern').fill('')
