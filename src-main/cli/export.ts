@@ -1,5 +1,5 @@
 import { Argument, type Command } from 'commander'
-import { type Blueprint, DeployRefusal, plannedBlueprint } from '../deploy/blueprint.ts'
+import { type Blueprint, DeployRefusal, type Layout, plannedBlueprint } from '../deploy/blueprint.ts'
 import type { DeployFormat } from '../deploy/deploy-data.ts'
 import { DEFAULT_LAYOUT, exportFiles, FORMATS, writeFiles } from '../deploy/export.ts'
 import { blueprintOfPlan, readBlueprint } from '../deploy/read-blueprint.ts'
@@ -20,6 +20,21 @@ interface Options extends ClusterOptions {
   readonly plan?: string
   readonly masters?: number
   readonly replicas?: number
+  readonly persistence: boolean
+  readonly password: boolean
+  readonly withTls?: boolean
+  readonly image?: string
+  readonly memory?: string
+  readonly storage?: string
+  readonly metrics?: boolean
+  readonly allowSharedHosts?: boolean
+}
+
+const ON_MACHINES: readonly DeployFormat[] = ['compose', 'redis-conf', 'systemd']
+/** The options that only some formats have a use for. */
+const USED_BY: Readonly<Record<string, readonly DeployFormat[]>> = {
+  name: ['systemd', 'kubernetes'], firstPort: ON_MACHINES, announce: ON_MACHINES, image: ['compose', 'kubernetes'],
+  memory: ['kubernetes'], storage: ['kubernetes'], metrics: ['kubernetes'], allowSharedHosts: ['kubernetes'],
 }
 
 /** `slotscope export FORMAT [HOST:PORT] --out DIR` */
@@ -33,13 +48,22 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
     .option('--plan <file>', 'instead of a cluster, a plan that `trib create --plan-out` has saved')
     .option('--masters <count>', 'instead of a cluster, so many primaries (3)', wholeNumber(1, 500))
     .option('--replicas <count>', 'and so many replicas for each (1)', wholeNumber(0, 8))
-    .option('--name <name>', 'of the units, or of the StatefulSet', DEFAULT_LAYOUT.name)
+    .option('--name <name>', 'of the units, or of the Kubernetes objects', DEFAULT_LAYOUT.name)
     .option('--first-port <port>', 'of the first node', wholeNumber(1, 55535), DEFAULT_LAYOUT.firstPort)
-    .option('--announce <ip>', 'the address at which clients will reach the nodes')
+    .option('--announce <ip>', 'the address at which clients will reach the nodes; several, with commas between, spread the nodes over these machines')
+    .option('--no-persistence', 'keep no keys on disk; otherwise there is an append-only file, even if the source has none')
+    .option('--no-password', 'let clients in without a password')
+    .option('--with-tls', 'use TLS, even if the source has none')
+    .option('--image <name>', 'compose, kubernetes: instead of the official image of the source\'s version')
+    .option('--memory <size>', 'kubernetes: of each pod, such as 4Gi (twice maxmemory, or 1Gi)')
+    .option('--storage <size>', 'kubernetes: of each volume (twice the memory, and at least 10Gi)')
+    .option('--metrics', 'kubernetes: a Prometheus exporter in each pod')
+    .option('--allow-shared-hosts', 'kubernetes: let the pods of a shard share a host if there is no other')
   withClusterOptions(program).action(async (format: DeployFormat, seed: NodeAddress | undefined, options: Options) => {
     try {
-      const files = exportFiles(format, await blueprintOf(program, seed, options, io), { name: options.name, firstPort: options.firstPort, host: options.announce })
+      const files = exportFiles(format, await blueprintOf(program, seed, options, io), layoutOf(options))
       writeFiles(options.out, files)
+      for (const warning of [...unusedOptions(program, format), ...files.flatMap(({ warnings = [] }) => warnings.map(({ text }) => text))]) io.stderr.write(`Warning: ${warning}\n`)
       io.stdout.write(`Wrote to ${options.out}:\n${files.map(({ path }) => `  ${path}\n`).join('')}README.md says how to start it.\n`)
     } catch (error) {
       if (error instanceof DeployRefusal || error instanceof UsageError) io.stderr.write(`${error.message}\n`)
@@ -48,6 +72,15 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
     }
   })
   return runProgram(program, argv, () => exitCode)
+}
+
+function layoutOf({ name, firstPort, announce, persistence, password, tls, withTls, image, memory, storage, metrics, allowSharedHosts }: Options): Layout {
+  return { name, firstPort, host: announce, withoutPersistence: !persistence, withoutPassword: !password, withTls: withTls ?? tls, image, memory, storage, withMetrics: metrics, mayShareHosts: allowSharedHosts }
+}
+
+function unusedOptions(program: Command, format: DeployFormat): string[] {
+  const unused = program.options.filter((option) => program.getOptionValueSource(option.attributeName()) === 'cli' && USED_BY[option.attributeName()]?.includes(format) === false)
+  return unused.map(({ long }) => `${long} has no effect on the format ${format}.`)
 }
 
 async function blueprintOf(program: Command, seed: NodeAddress | undefined, options: Options, io: CliIo): Promise<Blueprint> {

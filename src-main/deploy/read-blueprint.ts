@@ -6,10 +6,12 @@ import { fieldMap } from '../explorer/key-spec.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../explorer/node-connection.ts'
 import type { OperationPlan } from '../trib/plan/operation-plan.ts'
 import { type Blueprint, DEFAULT_SETTINGS, DEFAULT_VERSION, DeployRefusal, plannedBlueprint } from './blueprint.ts'
+import { warnIf } from './warnings.ts'
 
 const ASK_TIMEOUT_MS = 10_000
-/** What decides how a cluster behaves, and not where it runs. Every server from 5.0 on knows them. */
-const CARRIED = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']
+/** What decides how a cluster behaves, and not where it runs. */
+const CARRIED = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'cluster-databases', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']
+const ASKED = [...CARRIED, 'port', 'tls-port', 'tls-auth-clients']
 /** A server's words go into files that others run. These can't be more than one value. */
 const PLAIN_VALUE = /^[\w $-]{0,200}$/
 
@@ -17,15 +19,22 @@ const PLAIN_VALUE = /^[\w $-]{0,200}$/
 export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   try {
-    const [nodes, info, ...configs] = await connection.pipeline([['CLUSTER', 'NODES'], ['INFO', 'server'], ...CARRIED.map((name) => ['CONFIG', 'GET', name])])
+    const [nodes, server, memory, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['INFO', 'server'], ['INFO', 'memory'], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
     if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
-    const settings = CARRIED.flatMap((name, at) => settingLine(name, replyBytes(fieldMap(configs[at]).get(name))))
+    const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
+    const info = parseInfoFields(`${replyBytes(server) ?? ''}\n${replyBytes(memory) ?? ''}`)
+    const settings = CARRIED.flatMap((name) => settingLine(name, config.get(name)))
+    const hasTls = options.path?.speaksTls === true || Number(config.get('tls-port')) > 0
+    const program = programOf(info)
     return {
-      ...serverOf(parseInfoFields(replyBytes(info) ?? '')),
+      ...program,
       shards: checkedShards(shardsOf(parseClusterNodes(replyBytes(nodes) ?? ''))),
       // Hosted servers often don't allow CONFIG.
       settings: settings.length > 0 ? settings : DEFAULT_SETTINGS,
       needsPassword: (options.credentials?.password ?? '') !== '',
+      tls: hasTls ? { authClients: /^(no|optional)$/.exec(config.get('tls-auth-clients') ?? '')?.[0] ?? 'yes' } : undefined,
+      usedBytes: Number(/^\d{1,15}$/.exec(info.get('used_memory') ?? '')?.[0] ?? 0),
+      warnings: [...program.warnings, ...warnIf(settings.length === 0, 'settings-unread'), ...warnIf(Number(config.get('tls-port')) > 0 && Number(config.get('port')) > 0, 'tls-only')],
     }
   } finally {
     connection.close()
@@ -54,13 +63,19 @@ function checkedShards(shards: Blueprint['shards']): Blueprint['shards'] {
   return shards
 }
 
-function serverOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' | 'version'> {
+function programOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' | 'version' | 'warnings'> {
   const server = info.has('valkey_version') ? 'valkey' : 'redis'
-  return { server, version: /^\d{1,3}\.\d{1,3}/.exec(info.get(`${server}_version`) ?? '')?.[0] ?? DEFAULT_VERSION }
+  const version = /^\d{1,3}\.\d{1,3}\.\d{1,3}/.exec(info.get(`${server}_version`) ?? '')?.[0] ?? DEFAULT_VERSION
+  const isBefore = (other: string): boolean => version.localeCompare(other, 'en', { numeric: true }) < 0
+  // Built-in nodes state an early 7.2, whose image lacks security fixes.
+  const isEarlyPatch = server === 'redis' && !isBefore('7.2.0') && isBefore(DEFAULT_VERSION)
+  return { server, version: isEarlyPatch || isBefore('6.2.0') ? DEFAULT_VERSION : version, warnings: warnIf(isBefore('6.2.0'), 'old-server', version) }
 }
 
 function settingLine(name: string, value: string | undefined): string[] {
   if (value === undefined || !PLAIN_VALUE.test(value)) return []
+  // Only Valkey 9 knows this one, so its default would tie the export to that server.
+  if (name === 'cluster-databases' && value === '1') return []
   // Before 7.0 each line of `save` takes one pair.
   if (name === 'save' && value !== '') return (value.match(/\d+ \d+/g) ?? []).map((pair) => `save ${pair}`)
   return [`${name} ${/^[\w-]+$/.test(value) ? value : `"${value}"`}`]

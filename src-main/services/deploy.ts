@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { ValidArgument } from '../contract/contract.ts'
 import type { DeployAnswers } from '../contract/deploy.ts'
 import { type Blueprint, plannedBlueprint } from '../deploy/blueprint.ts'
-import type { DeployFile } from '../deploy/deploy-data.ts'
+import type { ExportedFile } from '../deploy/export-data.ts'
 import { asciiTrim } from '../engine/ascii.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
@@ -18,7 +18,7 @@ export function deployCalls(connections: Connections): CallTable<keyof DeployAns
     const { seed, path, credentials } = connections.get(source.connectionId).access
     return (await import('../deploy/read-blueprint.ts')).readBlueprint({ address: seed, path, credentials })
   }
-  const filesOf = async ({ format, source, name, firstPort, host }: Choices): Promise<DeployFile[]> => (await import('../deploy/export.ts')).exportFiles(format, await blueprintOf(source), { name, firstPort, host })
+  const filesOf = async ({ format, source, host, ...layout }: Choices): Promise<ExportedFile[]> => (await import('../deploy/export.ts')).exportFiles(format, await blueprintOf(source), { ...layout, host })
   const save = async (choices: Choices, typed: string): Promise<DeployAnswers['deploy.save']> => {
     const folder = resolve(homedir(), asciiTrim(typed).replace(/^(["'])(.*)\1$/, '$2').replace(/^~(?=$|[/\\])/, '.'))
     const files = await filesOf(choices)

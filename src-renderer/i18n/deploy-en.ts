@@ -1,3 +1,5 @@
+import type { ExportWarning } from '../../src-main/contract/deploy.ts'
+
 /* English: exporting a deployment. */
 
 const counted = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`
@@ -15,7 +17,21 @@ export const deployEn = {
       replicas: 'Replicas for each',
       firstPort: 'First port',
       host: 'Address for clients',
+      hostHint: 'Several addresses, with commas between, spread the nodes over these machines.',
       name: 'Name',
+      more: 'More options',
+      image: 'Image',
+      memory: 'Memory of a pod',
+      storage: 'Volume of a pod',
+      fromSource: 'automatic',
+      switches: {
+        withTls: 'TLS, even if the source has none',
+        withoutPersistence: 'Keep no keys on disk',
+        withoutPassword: 'Let clients in without a password',
+        withMetrics: 'A Prometheus exporter in each pod',
+        mayShareHosts: 'Pods of a shard may share a host',
+      },
+      warning: (warning: ExportWarning) => warning.text,
       folder: 'Folder',
       save: 'Save',
       saved: (count: number, folder: string) => `Saved ${counted(count, 'file')} in ${folder}. README.md says how to start it.`,

@@ -1,7 +1,23 @@
+import type { ExportWarningCode } from '../../src-main/contract/deploy.ts'
 import type { deployEn } from './deploy-en.ts'
 import type { Wording } from './en.ts'
 
 /* 简体中文：导出部署文件。 */
+
+const WARNINGS: Readonly<Record<ExportWarningCode, (detail: string) => string>> = {
+  'aof-added': () => '来源没有开启 AOF，导出的文件开启了：主节点重启后如果没有键，它的副本也会被清空。',
+  'no-persistence': () => '磁盘上不保存任何键。分片的节点同时停止，或主节点在副本接管之前重启，该分片的键就会全部丢失。',
+  'no-password': () => '没有密码。能访问节点的人都可以读取和修改一切。',
+  'tls-only': () => '来源也接受不带 TLS 的连接，导出的集群只接受 TLS。',
+  'settings-unread': () => '来源不允许 CONFIG GET，因此导出的是默认设置。',
+  'old-server': (version) => `脚本需要 Redis 6.2 或更新的版本。来源是 ${version}，因此导出时没有沿用它的版本。`,
+  'maxmemory-added': (size) => `原来没有设置 maxmemory。导出的文件把它设为 ${size}，即 Pod 内存的一半；超过后按 maxmemory-policy 处理。`,
+  'no-replica': () => '没有副本的分片在主节点重启期间不可用。',
+  'few-primaries': () => '主节点少于 3 个时，一个发生故障后没有多数派来替换它。',
+  'one-machine': () => '所有节点都在一台机器上，这台机器故障时集群也会停止。填写三个或更多地址即可分散节点。',
+  'no-majority': (host) => `${host} 上有一半或更多的主节点，它发生故障时不会有副本接管。请填写三个或更多地址。`,
+  'shared-hosts': () => '主节点和它的副本可能在同一台主机上运行，并一起发生故障。',
+}
 
 export const deployZh: Wording<typeof deployEn> = {
   deploy: {
@@ -16,7 +32,21 @@ export const deployZh: Wording<typeof deployEn> = {
       replicas: '每个主节点的副本数',
       firstPort: '起始端口',
       host: '供客户端使用的地址',
+      hostHint: '填写多个地址（用逗号分隔），节点就会分散到这些机器上。',
       name: '名称',
+      more: '更多选项',
+      image: '镜像',
+      memory: '每个 Pod 的内存',
+      storage: '每个 Pod 的存储卷',
+      fromSource: '自动',
+      switches: {
+        withTls: '即使来源没有 TLS 也使用 TLS',
+        withoutPersistence: '不在磁盘上保存键',
+        withoutPassword: '允许客户端不用密码连接',
+        withMetrics: '在每个 Pod 中加入 Prometheus exporter',
+        mayShareHosts: '允许同一分片的 Pod 共用主机',
+      },
+      warning: ({ code, detail }) => WARNINGS[code](detail),
       folder: '文件夹',
       save: '保存',
       saved: (count, folder) => `已把 ${count} 个文件保存到 ${folder}。启动方法见 README.md。`,

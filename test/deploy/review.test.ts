@@ -27,7 +27,7 @@ describe('an export with one mistake', () => {
     ['compose.yaml', /(--cluster-announce-ip\n +- ).*/, '$1127.0.0.1', ['announces-loopback node-7000 127.0.0.1']],
     ['compose.yaml', '172.30.0.12', '172.30.0.11', ['same-address node-7000,node-7001 172.30.0.11']],
     ['compose.yaml', 'node-7001:/data', 'node-7000:/data', ['same-nodes-file node-7000,node-7001 node-7000/nodes.conf']],
-    ['compose.yaml', /(--requirepass\n +- ).*/, '$1secret', ['no-masterauth node-7000']],
+    ['compose.yaml', /( +)- --port\n/, '$1- --requirepass\n$1- secret\n$&', ['no-masterauth node-7000']],
     ['compose.yaml', './redis.conf', './conf/other.conf', ['missing-file node-7000 conf/other.conf']],
     ['redis.conf', 'bind 0.0.0.0', 'bind 127.0.0.1 -::1', ['binds-loopback node-7000,node-7001,node-7002,node-7003,node-7004,node-7005 127.0.0.1 ::1']],
   ])('in %s: %s', (path, from, to, findings) => expect(found(edited(exported('compose'), path, from, to))).toEqual(findings))

@@ -1,33 +1,31 @@
 import { stringify } from 'yaml'
-import type { Blueprint, PlannedNode } from '../blueprint.ts'
-import type { DeployFile } from '../deploy-data.ts'
+import type { Deployment } from '../deployment.ts'
+import type { PlannedNode } from '../placement.ts'
 
-/** Both, because every primary may become a replica. An empty password is none. */
-export const PASSWORD_WORDS = '--requirepass "${REDIS_PASSWORD:-}" --masterauth "${REDIS_PASSWORD:-}"'
+/** The user of both official images. */
+export const IMAGE_UID = 999
 
-export function confText({ settings }: Blueprint, own: readonly string[]): string {
-  return `${[...own, '', 'cluster-enabled yes', 'cluster-config-file nodes.conf', ...settings].join('\n')}\n`
+/** @param secrets the folder with the certificates, as the server finds it */
+export function confText({ settings, tls }: Deployment, own: readonly string[], secrets: string): string {
+  const tlsLines = tls === undefined ? [] : ['', `tls-cert-file ${secrets}/tls.crt`, `tls-key-file ${secrets}/tls.key`, `tls-ca-cert-file ${secrets}/ca.crt`, `tls-auth-clients ${tls.authClients}`, 'tls-cluster yes', 'tls-replication yes']
+  return `${[...own, ...tlsLines, '', 'cluster-enabled yes', 'cluster-config-file nodes.conf', ...settings].join('\n')}\n`
 }
 
-/** The lines of a node that runs on the host itself. It is bound to one address, so protected mode has nothing to add. */
-export function hostNodeLines({ port }: PlannedNode, host: string): string[] {
-  return [`port ${port}`, `bind ${host}`, `cluster-announce-ip ${host}`, ...(host.startsWith('127.') ? [] : ['protected-mode no'])]
+export function portLines({ tls }: Deployment, port: number): string[] {
+  return tls === undefined ? [`port ${port}`] : ['port 0', `tls-port ${port}`]
+}
+
+/** Protected mode refuses other machines only while there is no password, so it goes only where the user wants none. */
+export function protectedModeLine({ needsPassword }: Deployment): string {
+  return `protected-mode ${needsPassword ? 'yes' : 'no'}`
+}
+
+/** The lines of a node that runs on the host itself. */
+export function hostNodeLines(deployment: Deployment, { host, port }: PlannedNode): string[] {
+  return [...portLines(deployment, port), `bind ${host}`, `cluster-announce-ip ${host}`, ...(host === '127.0.0.1' ? [] : [protectedModeLine(deployment)])]
 }
 
 /** Some readers follow YAML 1.1, where `yes` is no text and `22:22` is a number. */
 export function yamlText(value: unknown): string {
   return stringify(value, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false })
-}
-
-export function readme(blueprint: Blueprint, steps: readonly string[], notes: readonly string[]): DeployFile {
-  const replicas = blueprint.shards.reduce((sum, { replicaCount }) => sum + replicaCount, 0)
-  const text = `# A ${blueprint.server === 'valkey' ? 'Valkey' : 'Redis'} cluster: ${blueprint.shards.length} primaries, ${replicas} replicas
-
-\`\`\`sh
-${steps.join('\n')}
-\`\`\`
-
-${[...notes, 'These files have the shards, their slots and the main settings. They have no keys, ACL users, certificates or passwords.'].map((note) => `- ${note}`).join('\n')}
-`
-  return { path: 'README.md', text }
 }

@@ -1,73 +1,97 @@
-import { type Blueprint, DeployRefusal, imageOf, type Layout, nodesOf, type PlannedNode } from '../blueprint.ts'
+import { DeployRefusal } from '../blueprint.ts'
 import type { DeployFile } from '../deploy-data.ts'
-import { confText, readme, yamlText } from './common-text.ts'
-import { createScript } from './create-script.ts'
+import { type Deployment, DOCKER_GATEWAY } from '../deployment.ts'
+import type { ExportedFile } from '../export-data.ts'
+import type { PlannedNode } from '../placement.ts'
+import { cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../scripts/node-scripts.ts'
+import { restartScript } from '../scripts/restart-script.ts'
+import { secretNames } from '../scripts/secrets-script.ts'
+import { confText, IMAGE_UID, portLines, protectedModeLine, yamlText } from './common-text.ts'
+import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
 
 const SUBNETS = { primaries: '172.30.0', replicas: '172.31.0' } as const
 const FIRST_HOST = 11
 const MOST_NODES = 240
 const CONF = '/usr/local/etc/redis/redis.conf'
+const SCRIPTS = '/etc/cluster'
+const SECRETS = '/run/secrets'
 
 /**
  * Primaries and replicas are in two networks, which Docker keeps apart. So each node announces an address of the host with its published
  * ports, and nodes reach each other there as clients do.
  */
-export function composeFiles(blueprint: Blueprint, layout: Layout): DeployFile[] {
-  const nodes = nodesOf(blueprint, layout)
-  if (nodes.length > MOST_NODES) throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MOST_NODES} nodes.`)
-  const host = layout.host ?? `${SUBNETS.primaries}.1`
-  const password = blueprint.needsPassword ? '${REDIS_PASSWORD:?Set REDIS_PASSWORD in the file .env}' : '${REDIS_PASSWORD:-}'
-  const variables = { host: `\${ANNOUNCE_IP:-${host}}`, password }
-  const compose = {
-    services: { ...Object.fromEntries(nodes.map((node) => [serviceName(node), nodeService(blueprint, node, variables)])), create: createService(blueprint, nodes, variables) },
-    networks: Object.fromEntries(Object.entries(SUBNETS).map(([name, subnet]) => [name, { driver: 'bridge', ipam: { config: [{ subnet: `${subnet}.0/24`, gateway: `${subnet}.1` }] } }])),
-    volumes: Object.fromEntries(nodes.map((node) => [serviceName(node), {}])),
-  }
+export function composeFiles(deployment: Deployment): ExportedFile[] {
+  const { hosts, nodes } = deployment
+  const first = serviceName(nodes[0]!)
+  return machineFiles(deployment, {
+    files: (own) => ownFiles(deployment, own),
+    afterSecrets: '# The containers read them as another user. The folder keeps the users of this machine out.\nchmod 644 secrets/*\n',
+    start: ['docker compose up -d'],
+    create: [`docker compose exec -T ${first} sh ${SCRIPTS}/wait-ready.sh`],
+    connect: `docker compose exec ${first} sh ${SCRIPTS}/cli.sh`,
+    change: 'Edit `redis.conf`, or the image in `compose.yaml`, and run this. `docker compose up` would restart all nodes at once.',
+    restart: ['./restart.sh'],
+    stop: 'docker compose down',
+    notes: [
+      'The service `create` makes the cluster, and then ends. The volumes with the keys are named after this folder, so do not rename it. `docker compose down --volumes` deletes them.',
+      'Nodes publish their ports only at the address that they announce. Both the containers and your clients must reach it.',
+      ...(hosts.length > 1 ? [] : [`On Linux, ${DOCKER_GATEWAY} is the host itself. With Docker Desktop, or for clients on other machines, put the host's own address into .env as ANNOUNCE_IP=… before the first start${deployment.tls === undefined ? '' : ', and into the certificate'}.`]),
+    ],
+  })
+}
+
+function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
+  if (own.length > MOST_NODES) throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MOST_NODES} nodes.`)
+  const addressOf = deployment.hosts.length > 1 ? hostAddress : ({ port }: PlannedNode): string => `$ANNOUNCE_IP:${port}`
   return [
-    { path: 'compose.yaml', text: yamlText(compose) },
-    { path: 'redis.conf', text: confText(blueprint, ['# Ports and addresses are in compose.yaml.', 'bind 0.0.0.0', 'protected-mode no', 'dir /data']) },
-    createScript(blueprint, nodes, ({ port }) => `$ANNOUNCE_IP:${port}`),
-    readme(blueprint, [...(blueprint.needsPassword ? ["echo 'REDIS_PASSWORD=choose-one' >> .env"] : []), 'docker compose up -d', `${blueprint.server}-cli -c -h ${host} -p ${layout.firstPort}`], [
-      `Nodes announce ${host} and publish their ports only there. Both the containers and your clients must reach that address.`,
-      `On Linux, ${SUBNETS.primaries}.1 is the host itself. With Docker Desktop, or for clients on other machines, put the host's own address into .env as ANNOUNCE_IP=…, and a password as REDIS_PASSWORD=….`,
+    { path: 'compose.yaml', text: yamlText(composeOf(deployment, own)) },
+    { path: 'redis.conf', text: confText(deployment, ['# Ports and addresses are in compose.yaml.', 'bind 0.0.0.0', protectedModeLine(deployment), 'dir /data'], SECRETS) },
+    restartScript(own, `docker compose exec -T ${serviceName(own[0]!)} sh ${SCRIPTS}/wait-ready.sh`, [
+      `docker compose exec -T "node-$port" sh ${SCRIPTS}/before-stop.sh "127.0.0.1:$port"`,
+      'docker compose up -d --no-deps --force-recreate "node-$port"',
     ]),
+    ...inFolder('scripts', [cliScript('"$ANNOUNCE_IP"', own[0]!.port), startNodeScript(THROUGH_ENTRYPOINT), probeScript(), ...machineScripts(deployment, SECRETS, addressOf)]),
   ]
 }
 
-interface Variables {
-  readonly host: string
-  readonly password: string
+function composeOf(deployment: Deployment, own: readonly PlannedNode[]): unknown {
+  const host = deployment.hosts.length > 1 ? own[0]!.host : `\${ANNOUNCE_IP:-${own[0]!.host}}`
+  const secrets = secretNames(deployment)
+  const common = {
+    image: deployment.image,
+    user: `${IMAGE_UID}:${IMAGE_UID}`,
+    read_only: true,
+    cap_drop: ['ALL'],
+    security_opt: ['no-new-privileges:true'],
+    environment: { ANNOUNCE_IP: host },
+    ...(secrets.length === 0 ? {} : { secrets }),
+  }
+  const create = { ...common, restart: 'on-failure', command: ['sh', `${SCRIPTS}/create-cluster.sh`], networks: ['primaries'], volumes: [`./scripts:${SCRIPTS}:ro`], depends_on: own.map(serviceName) }
+  return {
+    services: { ...Object.fromEntries(own.map((node, at) => [serviceName(node), { ...common, ...nodeService(deployment, node, host, FIRST_HOST + at) }])), ...(own[0]!.index === 0 ? { create } : {}) },
+    networks: Object.fromEntries(Object.entries(SUBNETS).map(([name, subnet]) => [name, { driver: 'bridge', ipam: { config: [{ subnet: `${subnet}.0/24`, gateway: `${subnet}.1` }] } }])),
+    volumes: Object.fromEntries(own.map((node) => [serviceName(node), {}])),
+    ...(secrets.length === 0 ? {} : { secrets: Object.fromEntries(secrets.map((name) => [name, { file: `./secrets/${name}` }])) }),
+  }
 }
 
 function serviceName({ port }: PlannedNode): string {
   return `node-${port}`
 }
 
-function nodeService(blueprint: Blueprint, node: PlannedNode, { host, password }: Variables): unknown {
-  const { server } = blueprint
-  const { port, busPort, index, primaryIndex } = node
+function nodeService(deployment: Deployment, node: PlannedNode, host: string, lastOctet: number): object {
+  const { port, busPort, primaryIndex } = node
   const network = primaryIndex === undefined ? 'primaries' : 'replicas'
-  const settings = { port, 'cluster-announce-ip': host, 'cluster-announce-port': port, 'cluster-announce-bus-port': busPort, 'requirepass': password, 'masterauth': password }
+  const lines = [...portLines(deployment, port), `cluster-announce-ip ${host}`, `cluster-announce-${deployment.tls === undefined ? '' : 'tls-'}port ${port}`, `cluster-announce-bus-port ${busPort}`]
   return {
-    image: imageOf(blueprint),
     restart: 'unless-stopped',
-    command: [`${server}-server`, CONF, ...Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)])],
-    environment: { REDIS_PASSWORD: password },
+    entrypoint: ['sh', `${SCRIPTS}/start-node.sh`],
+    command: [`${deployment.server}-server`, CONF, ...lines.flatMap((line) => `--${line}`.split(' '))],
+    // Docker would kill a node that is still saving after 10 seconds.
+    stop_grace_period: '2m',
     ports: [port, busPort].map((each) => `${host}:${each}:${each}`),
-    networks: { [network]: { ipv4_address: `${SUBNETS[network]}.${FIRST_HOST + index}` } },
-    volumes: [`./redis.conf:${CONF}:ro`, `${serviceName(node)}:/data`],
-    healthcheck: { test: ['CMD-SHELL', `[ -z "$$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$$REDIS_PASSWORD"; ${server}-cli -p ${port} ping | grep -q PONG`], interval: '2s', timeout: '3s', retries: 30 },
-  }
-}
-
-function createService(blueprint: Blueprint, nodes: readonly PlannedNode[], { host, password }: Variables): unknown {
-  return {
-    image: imageOf(blueprint),
-    restart: 'on-failure',
-    command: ['sh', '/create-cluster.sh'],
-    environment: { ANNOUNCE_IP: host, REDIS_PASSWORD: password },
-    networks: ['primaries'],
-    volumes: ['./create-cluster.sh:/create-cluster.sh:ro'],
-    depends_on: Object.fromEntries(nodes.map((node) => [serviceName(node), { condition: 'service_healthy' }])),
+    networks: { [network]: { ipv4_address: `${SUBNETS[network]}.${lastOctet}` } },
+    volumes: [`./redis.conf:${CONF}:ro`, `./scripts:${SCRIPTS}:ro`, `${serviceName(node)}:/data`],
+    healthcheck: { test: ['CMD', 'sh', `${SCRIPTS}/probe.sh`, 'ready', String(port)], interval: '5s', timeout: '3s', retries: 3, start_period: '2m' },
   }
 }

@@ -1,47 +1,79 @@
-import { type Blueprint, type Layout, nodesOf } from '../blueprint.ts'
 import type { DeployFile } from '../deploy-data.ts'
-import { confText, hostNodeLines, PASSWORD_WORDS, readme } from './common-text.ts'
-import { createScript } from './create-script.ts'
+import type { Deployment } from '../deployment.ts'
+import type { ExportedFile } from '../export-data.ts'
+import type { PlannedNode } from '../placement.ts'
+import { cliScript, startNodeScript } from '../scripts/node-scripts.ts'
+import { restartScript } from '../scripts/restart-script.ts'
+import { clusterScript } from '../scripts/script.ts'
+import { confText, hostNodeLines } from './common-text.ts'
+import { hostAddress, machineFiles, machineScripts } from './machines.ts'
 
-const IS_RUNNING = '[ -f "data/$port/redis.pid" ] && kill -0 "$(cat "data/$port/redis.pid")" 2>/dev/null'
+/** Each node has a file in `conf`, a folder in `data` and a log in `log`. Paths are relative, so the folder can move. */
+export function redisConfFiles(deployment: Deployment): ExportedFile[] {
+  const { server, needsPassword } = deployment
+  return machineFiles(deployment, {
+    files: (own) => ownFiles(deployment, own),
+    start: ['./start.sh'],
+    create: ['./create-cluster.sh'],
+    connect: './cli.sh',
+    change: 'Edit the files in `conf`, or install a newer server, and run this.',
+    restart: ['./restart.sh'],
+    stop: './stop.sh',
+    notes: [
+      `The scripts need ${server}-server and ${server}-cli on the PATH. Keys are in \`data\`, logs in \`log\`. Nothing restarts a node that has crashed, except \`start.sh\`.`,
+      ...(needsPassword ? [] : ['For a password, put it into `secrets/password` or REDIS_PASSWORD before you start.']),
+    ],
+  })
+}
 
-/** Nodes of one machine, each with a file in `conf`, a folder in `data` and a log in `log`. Paths are relative, so the folder can move. */
-export function redisConfFiles(blueprint: Blueprint, layout: Layout): DeployFile[] {
-  const nodes = nodesOf(blueprint, layout)
-  const host = layout.host ?? '127.0.0.1'
-  const ports = nodes.map(({ port }) => port).join(' ')
-  const needsPassword = blueprint.needsPassword || !host.startsWith('127.')
-  const start = `#!/bin/sh
-# Starts each node that is not running.
-set -eu
-cd "$(dirname "$0")"
-${needsPassword ? ': "${REDIS_PASSWORD:?Set REDIS_PASSWORD first}"\n' : ''}for port in ${ports}; do
-  mkdir -p "data/$port" log
-  ${IS_RUNNING} && continue
-  ${blueprint.server}-server "conf/redis-$port.conf" ${PASSWORD_WORDS}
-done
-echo "Started. Logs are in $PWD/log."
-`
-  const stop = `#!/bin/sh
-# Stops the nodes that start.sh has started. After a crash, another server may have one of their ports.
-set -eu
-cd "$(dirname "$0")"
-[ -z "\${REDIS_PASSWORD:-}" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"
-for port in ${ports}; do
-  ${IS_RUNNING} || continue
-  ${blueprint.server}-cli -h ${host} -p "$port" shutdown
-done
-`
+function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
+  const { host, port } = own[0]!
+  const conf = (node: PlannedNode): string[] => [...hostNodeLines(deployment, node), 'daemonize yes', `dir data/${node.port}`, '# Other paths are relative to dir.', 'pidfile redis.pid', `logfile ../../log/redis-${node.port}.log`]
   return [
-    ...nodes.map((node) => ({
-      path: `conf/redis-${node.port}.conf`,
-      text: confText(blueprint, [...hostNodeLines(node, host), 'daemonize yes', `dir data/${node.port}`, '# These are relative to dir.', 'pidfile redis.pid', `logfile ../../log/redis-${node.port}.log`]),
-    })),
-    { path: 'start.sh', text: start, isExecutable: true },
-    createScript(blueprint, nodes, ({ port }) => `${host}:${port}`),
-    { path: 'stop.sh', text: stop, isExecutable: true },
-    readme(blueprint, [...(needsPassword ? ['export REDIS_PASSWORD=choose-one'] : []), './start.sh', './create-cluster.sh', `${blueprint.server}-cli -c -h ${host} -p ${layout.firstPort}`, './stop.sh'], [
-      'start.sh makes the folders data and log. The scripts take a password from REDIS_PASSWORD.',
-    ]),
+    ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, conf(node), '../../secrets') })),
+    startScript(deployment, own),
+    stopScript(own),
+    restartScript(own, './wait-ready.sh', [`./before-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
+    cliScript(host, port),
+    startNodeScript(),
+    ...machineScripts(deployment, '$HERE/secrets', hostAddress),
   ]
+}
+
+/** The beginning of both scripts: the ports that are meant, and how to tell their nodes from other servers. */
+function ownPorts(own: readonly PlannedNode[]): string {
+  return `HOST=${own[0]!.host}
+[ $# -gt 0 ] || set -- ${own.map(({ port }) => port).join(' ')}
+pid_of() { cat "$HERE/data/$1/redis.pid" 2>/dev/null; }
+# After a crash, another server may have the port, and another program the pid.
+is_running() { pid=$(pid_of "$1") && [ "$(field "$HOST:$1" process_id info server)" = "$pid" ]; }
+`
+}
+
+function startScript({ server }: Deployment, own: readonly PlannedNode[]): DeployFile {
+  return clusterScript('start.sh', 'start.sh [PORT...]: starts each node that is not running.', `${ownPorts(own)}
+for port in "$@"; do
+  check_password "$HOST:$port"
+  is_running "$port" && continue
+  (cd "$HERE" && mkdir -p "data/$port" log && ./start-node.sh ${server}-server "conf/redis-$port.conf")
+  within 10 is_running "$port" || fail "The node at port $port did not start. Its log ends with: $(tail -n 5 "$HERE/log/redis-$port.log")"
+done
+echo "Started. Logs are in $HERE/log."
+`)
+}
+
+function stopScript(own: readonly PlannedNode[]): DeployFile {
+  return clusterScript('stop.sh', 'stop.sh [PORT...]: stops the nodes that start.sh has started, and waits until they have saved their keys.', `${ownPorts(own)}# A node removes this file when it has saved. It refuses to stop while it cannot save.
+has_stopped() { ! pid_of "$1" >/dev/null || { ask "$HOST:$1" shutdown >/dev/null; false; }; }
+has_ended() { ! kill -0 "$1" 2>/dev/null; }
+
+for port in "$@"; do
+  pid=$(pid_of "$port") && ! has_ended "$pid" || continue
+  check_password "$HOST:$port"
+  is_running "$port" || fail "Process $pid does not answer at port $port. If it is no node, remove data/$port/redis.pid."
+  wait_for "the node at port $port has stopped" has_stopped "$port"
+  within 5 has_ended "$pid" || echo "The node at port $port has saved, and process $pid is still ending."
+done
+echo "Stopped."
+`)
 }

@@ -1,18 +1,61 @@
-import { type Blueprint, type Layout, nodesOf } from '../blueprint.ts'
 import type { DeployFile } from '../deploy-data.ts'
-import { confText, hostNodeLines, readme } from './common-text.ts'
-import { createScript } from './create-script.ts'
+import type { Deployment } from '../deployment.ts'
+import type { ExportedFile } from '../export-data.ts'
+import type { PlannedNode } from '../placement.ts'
+import { cliScript, startNodeScript } from '../scripts/node-scripts.ts'
+import { restartScript } from '../scripts/restart-script.ts'
+import { secretNames } from '../scripts/secrets-script.ts'
+import { confText, hostNodeLines } from './common-text.ts'
+import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
 
 /** A template unit for the nodes, a unit that creates the cluster, and a target for all of them. */
-export function systemdFiles(blueprint: Blueprint, layout: Layout): DeployFile[] {
-  const { name } = layout
-  const { server } = blueprint
-  const nodes = nodesOf(blueprint, layout)
-  const host = layout.host ?? '127.0.0.1'
-  const instances = nodes.map(({ port }) => `${name}@${port}.service`).join(' ')
-  const needsPassword = blueprint.needsPassword || !host.startsWith('127.')
-  const passwordFile = `/etc/${name}/password.env`
-  const common = `User=${server}\nGroup=${server}\nEnvironment=REDIS_PASSWORD=\nEnvironmentFile=${needsPassword ? '' : '-'}${passwordFile}\nNoNewPrivileges=yes\nProtectSystem=strict\nProtectHome=yes\nPrivateTmp=yes`
+export function systemdFiles(deployment: Deployment): ExportedFile[] {
+  const { server, layout: { name } } = deployment
+  const etc = `/etc/${name}`
+  const secrets = secretNames(deployment).map((file) => `secrets/${file}`)
+  const installConf = `sudo install -D -m 644 -t ${etc} conf/*.conf`
+  return machineFiles(deployment, {
+    files: (own) => ownFiles(deployment, own),
+    start: [
+      installConf,
+      `sudo install -m 755 -t ${etc} scripts/*`,
+      ...(secrets.length === 0 ? [] : [`sudo install -d -m 750 -g ${server} ${etc}/secrets`, `sudo install -m 640 -g ${server} -t ${etc}/secrets ${secrets.join(' ')}`]),
+      'sudo install -m 644 -t /etc/systemd/system units/*',
+      'sudo systemctl daemon-reload',
+      `sudo systemctl enable --now ${name}.target`,
+    ],
+    create: [`sudo systemctl start ${name}-create.service`],
+    connect: `sudo ${etc}/cli.sh`,
+    change: 'Edit the files in `conf`, or install a newer server, and run this.',
+    restart: [installConf, `sudo ${etc}/restart.sh`],
+    stop: `sudo systemctl stop ${name}.target`,
+    notes: [
+      `The units run /usr/bin/${server}-server as the user ${server}, as the packages of most distributions provide them. Keys are in /var/lib/${name}, logs in the journal.`,
+      `A primary also fails over when its unit is stopped, or its machine shuts down. Restarting ${name}.target restarts all its nodes at once.`,
+    ],
+  })
+}
+
+function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
+  const { name } = deployment.layout
+  const { host, port } = own[0]!
+  const secrets = `/etc/${name}/secrets`
+  return [
+    ...inFolder('units', units(deployment, own)),
+    ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, [...hostNodeLines(deployment, node), `dir /var/lib/${name}/${node.port}`], secrets) })),
+    ...inFolder('scripts', [
+      // The unit stops its node even if no replica took over, so the script asks first.
+      restartScript(own, './wait-ready.sh', [`./before-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
+      cliScript(host, port),
+      startNodeScript(),
+      ...machineScripts(deployment, secrets, hostAddress),
+    ]),
+  ]
+}
+
+function units({ server, layout: { name } }: Deployment, own: readonly PlannedNode[]): DeployFile[] {
+  const instances = own.map(({ port }) => `${name}@${port}.service`).join(' ')
+  const common = `User=${server}\nGroup=${server}\nNoNewPrivileges=yes\nProtectSystem=strict\nProtectHome=yes\nPrivateTmp=yes`
   const node = `[Unit]
 Description=Node %i of the cluster ${name}
 Wants=network-online.target
@@ -21,13 +64,15 @@ PartOf=${name}.target
 
 [Service]
 Type=notify
-ExecStart=/usr/bin/${server}-server /etc/${name}/redis-%i.conf --supervised systemd --requirepass \${REDIS_PASSWORD} --masterauth \${REDIS_PASSWORD}
+ExecStart=/bin/sh /etc/${name}/start-node.sh /usr/bin/${server}-server /etc/${name}/redis-%i.conf --supervised systemd
+ExecStop=-/bin/sh /etc/${name}/before-stop.sh ${own[0]!.host}:%i
 Restart=on-failure
 # Loading and saving many keys takes long.
 TimeoutStartSec=infinity
 TimeoutStopSec=infinity
 LimitNOFILE=65535
 StateDirectory=${name}/%i
+StateDirectoryMode=0750
 ${common}
 `
   const create = `[Unit]
@@ -41,18 +86,8 @@ ExecStart=/bin/sh /etc/${name}/create-cluster.sh
 ${common}
 `
   return [
-    { path: `units/${name}@.service`, text: node },
-    { path: `units/${name}-create.service`, text: create },
-    { path: `units/${name}.target`, text: `[Unit]\nDescription=The cluster ${name}\nWants=${instances}\n\n[Install]\nWantedBy=multi-user.target\n` },
-    ...nodes.map((each) => ({ path: `conf/redis-${each.port}.conf`, text: confText(blueprint, [...hostNodeLines(each, host), `dir /var/lib/${name}/${each.port}`]) })),
-    createScript(blueprint, nodes, ({ port }) => `${host}:${port}`),
-    readme(blueprint, [
-      `sudo install -D -m 644 -t /etc/${name} conf/*.conf create-cluster.sh`,
-      ...(needsPassword ? [`echo 'REDIS_PASSWORD=choose-one' | sudo install -m 600 /dev/stdin ${passwordFile}`] : []),
-      'sudo install -m 644 -t /etc/systemd/system units/*',
-      'sudo systemctl daemon-reload',
-      `sudo systemctl enable --now ${name}.target`,
-      `sudo systemctl start ${name}-create.service`,
-    ], [`The units run /usr/bin/${server}-server as the user ${server}, as the packages of most distributions provide them. Keys are in /var/lib/${name}, logs in the journal.`]),
+    { path: `${name}@.service`, text: node },
+    { path: `${name}-create.service`, text: create },
+    { path: `${name}.target`, text: `[Unit]\nDescription=The cluster ${name}\nWants=${instances}\n\n[Install]\nWantedBy=multi-user.target\n` },
   ]
 }

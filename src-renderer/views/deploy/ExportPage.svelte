@@ -4,6 +4,7 @@
   import { getApp } from '../../state/app.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import LabSheet from '../lab/LabSheet.svelte'
+  import ExportOptions from './ExportOptions.svelte'
   import FilePreview from './FilePreview.svelte'
 
   const app = getApp()
@@ -14,6 +15,7 @@
   const connectionId = $derived(cluster?.connectionId)
   const choices = $derived(deploy.choices(connectionId))
   const usualFolder = $derived(`~/${form.name.trim()}-${form.format}`)
+  const warnings = $derived(deploy.preview?.ok === true ? deploy.preview.value.flatMap((file) => file.warnings ?? []) : [])
   const FORMATS = { 'compose': 'Compose', 'redis-conf': 'redis.conf', 'systemd': 'systemd', 'kubernetes': 'Kubernetes' } as const
   const PAUSE_MS = 150
 
@@ -50,12 +52,13 @@
       {#if form.format !== 'kubernetes'}
         <div class="form-row">
           <NumberField label={text.firstPort} value={form.firstPort} least={1} most={55535} testId="deploy-port" onchoose={(port) => (form.firstPort = port!)} />
-          <label class="field"><span>{text.host}</span><input class="input" data-testid="deploy-host" maxlength="64" spellcheck="false" placeholder={form.format === 'compose' ? '172.30.0.1' : '127.0.0.1'} bind:value={form.host} /></label>
+          <label class="field"><span>{text.host}</span><input class="input" data-testid="deploy-host" maxlength="4096" title={text.hostHint} spellcheck="false" placeholder={form.format === 'compose' ? '172.30.0.1' : '127.0.0.1'} bind:value={form.host} /></label>
         </div>
       {/if}
       {#if form.format === 'systemd' || form.format === 'kubernetes'}
         <label class="field"><span>{text.name}</span><input class="input" data-testid="deploy-name" maxlength="64" spellcheck="false" bind:value={form.name} /></label>
       {/if}
+      <ExportOptions />
       <div class="save">
         <label class="field"><span>{text.folder}</span><input class="input" data-testid="deploy-folder" maxlength="4096" spellcheck="false" placeholder={usualFolder} bind:value={form.folder} /></label>
         <button type="submit" class="button primary" data-testid="deploy-save" disabled={deploy.preview?.ok !== true}>{text.save}</button>
@@ -66,6 +69,9 @@
     {#if deploy.saved?.ok === true}<FindingCard tone="ok" code="saved"><strong>{text.saved(deploy.saved.value.fileCount, deploy.saved.value.folder)}</strong></FindingCard>{/if}
   </div>
   {#if deploy.saved?.ok === false}<Failure failure={deploy.saved} testId="deploy-failure" />{/if}
+  {#if warnings.length > 0}
+    <FindingCard tone="warn" code="export-warnings">{#each warnings as warning (warning.code)}<p>{text.warning(warning)}</p>{/each}</FindingCard>
+  {/if}
   {#if deploy.preview?.ok === true}<FilePreview files={deploy.preview.value} />{:else if deploy.preview !== undefined}<Failure failure={deploy.preview} testId="deploy-failure" />{/if}
 </LabSheet>
 

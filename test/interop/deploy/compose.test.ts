@@ -1,34 +1,53 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
 import { isMissing, slotscope } from '../../support/program.ts'
+import { isKindMissing, isValkey } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
+import { Application } from './application.ts'
+import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
 import { HOST_IP, PaperDocker } from './paper-docker.ts'
 
 const WHAT = 'a compose file in network namespaces'
+const KINDS = kindsOr('redis-6.2')
 
-describe.skipIf(isMissing('redis-server', WHAT) || isMissing('docker-compose', WHAT) || lacksNamespaces(WHAT))('the exported compose file, with a network namespace for each container', () => {
-  it.each([
-    { place: 'host', host: '172.30.0.1', env: {} as Record<string, string> },
-    { place: 'client', host: HOST_IP, env: { ANNOUNCE_IP: HOST_IP, REDIS_PASSWORD: 'secret' } },
-  ])('forms a cluster that the $place reaches at $host', async ({ place, host, env }) => {
-    const folder = mkdtempSync(join(tmpdir(), 'slotscope-compose-'))
-    expect((await slotscope(['export', 'compose', '--out', folder])).code).toBe(0)
-    const docker = new PaperDocker(join(folder, 'compose.yaml'), env)
-    onTestFinished(async () => {
-      await docker.down()
-      rmSync(folder, { recursive: true })
-    })
-    await docker.up()
-    expect(await docker.runService('create')).toMatchObject({ code: 0, stderr: '' })
+describe.skipIf(['docker-compose', 'busybox', 'openssl'].some((program) => isMissing(program, WHAT)) || KINDS.some((kind) => isKindMissing(kind, WHAT)) || lacksNamespaces(WHAT))('the exported compose file, with namespaces for each container', () => {
+  it.each(KINDS)('keeps the keys of a client outside through a rolling restart, with TLS, on %s', { timeout: 300_000 }, async (kind) => {
+    const lab = new ExportLab(kind)
+    onTestFinished(() => lab.close())
+    const docker = new PaperDocker(lab, isValkey(kind) ? 'busybox' : 'debian')
+    await lab.exportSandbox('compose', true, '--announce', HOST_IP)
+    await lab.follow('Start', { REDIS_PASSWORD: PASSWORD })
+    const application = new Application(lab, 'client', () => `${HOST_IP}:7000`)
+    await application.fill()
+    expect([await docker.isHealthy('node-7003'), expectSuccess(await lab.shell(`${lab.steps('Connect')[0]!.trim()} get key:1`))]).toEqual([true, 'key:1\n'])
 
-    const login: Record<string, string> = env['REDIS_PASSWORD'] === undefined ? {} : { REDISCLI_AUTH: env['REDIS_PASSWORD'] }
-    const cli = async (...args: string[]): Promise<string> => (await docker.runIn(place, ['redis-cli', '-c', '-h', host, ...args], login)).stdout
+    lab.edit('redis.conf', 'appendonly yes', 'appendonly yes\nmaxclients 123')
+    await application.expectUndisturbedBy(() => lab.follow('Restart'))
+    expect(expectSuccess(await docker.exec('node-7000', ['sh', '/etc/cluster/cli.sh', 'config', 'get', 'maxclients']))).toBe('maxclients\n123\n')
+    lab.expectNoPasswordInArguments()
+    if (!IS_THOROUGH) return
+
+    await lab.follow('Stop')
+    await lab.follow('Start')
+    expect(await application.countKeys()).toBe(1000)
+  })
+
+  it.each([{ place: 'host', host: '172.30.0.1', env: '' }, { place: 'client', host: HOST_IP, env: `ANNOUNCE_IP=${HOST_IP}\n` }])('without a password, forms a cluster that the $place reaches at $host', async ({ place, host, env }) => {
+    const lab = new ExportLab(KINDS[0]!)
+    onTestFinished(() => lab.close())
+    const docker = new PaperDocker(lab, 'debian')
+    expectSuccess(await slotscope(['export', 'compose', '--out', lab.folder, '--no-password']))
+    writeFileSync(join(lab.folder, '.env'), env)
+    await lab.follow('Start')
+    await docker.mainOf('create').ended
+    expect(docker.mainOf('create').output()).toContain(`The cluster is ready at ${host}:7000.`)
+
+    const cli = async (...args: string[]): Promise<string> => (await lab.network.run(place, ['redis-cli', '-c', '-h', host, ...args], lab.env)).stdout
     expect(await cli('--cluster', 'check', `${host}:7000`)).toMatch(/All nodes agree[^]*All 16384 slots covered/)
     for (const key of ['a', 'b', 'c']) expect([await cli('-p', '7000', 'set', key, key), await cli('-p', '7004', 'get', key)]).toEqual(['OK\n', `${key}\n`])
     for (const port of ['7003', '7004', '7005']) await until('each replica has its key, from the other network', async () => (await cli('-p', port, 'dbsize')) === '1\n')
-    expect((await docker.runIn('node-7000', ['timeout', '1', 'redis-cli', '-h', '172.31.0.14', '-p', '7003', 'ping'])).code, 'the networks are apart').not.toBe(0)
+    expect((await docker.exec('node-7000', ['timeout', '1', 'redis-cli', '-h', '172.31.0.14', '-p', '7003', 'ping'])).code, 'the networks are apart').not.toBe(0)
   })
 })

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { StatefulSet } from 'kubernetes-models/apps/v1'
-import { Job } from 'kubernetes-models/batch/v1'
+import { NetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1'
 import { PodDisruptionBudget } from 'kubernetes-models/policy/v1'
 import { ConfigMap, Service } from 'kubernetes-models/v1'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -63,6 +63,7 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
 
   it.skipIf(isMissing('docker-compose', 'a compose file by its schema'))('as a compose file is valid by the Compose Specification', async () => {
     const file = join(await exported('compose', cluster.address(0)), 'compose.yaml')
+    expect((await run(join(file, '../make-secrets.sh'), [])).code).toBe(0)
     expect(await run('docker-compose', ['-f', file, 'config', '--quiet'])).toMatchObject({ code: 0, stderr: '' })
     writeFileSync(file, readFileSync(file, 'utf8').replace('healthcheck', 'health_check'))
     expect((await run('docker-compose', ['-f', file, 'config', '--quiet'])).code).toBe(1)
@@ -74,7 +75,7 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
   })
 
   it('for Kubernetes is valid by the schemas of its API', async () => {
-    const kinds = { ConfigMap, Service, StatefulSet, PodDisruptionBudget, Job }
+    const kinds = { ConfigMap, Service, PodDisruptionBudget, NetworkPolicy, StatefulSet }
     const text = readFileSync(join(await exported('kubernetes', cluster.address(0)), 'redis-cluster.yaml'), 'utf8')
     const validate = (yaml: string): string[] => parseAllDocuments(yaml, { version: '1.1' }).map((document) => {
       const data = document.toJS() as { kind: keyof typeof kinds; apiVersion: string }
@@ -83,8 +84,8 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
       expect(model.apiVersion).toBe(data.apiVersion)
       return data.kind
     })
-    expect(validate(text)).toEqual(Object.keys(kinds))
-    expect(() => validate(text.replace('replicas: 6', 'replicas: six'))).toThrow()
+    expect([...new Set(validate(text))]).toEqual(Object.keys(kinds))
+    expect(() => validate(text.replace('replicas: 2', 'replicas: six'))).toThrow()
   })
 
   it('can be made from a saved plan, and from numbers', async () => {
@@ -93,6 +94,16 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
     const shapeAt = async (folder: string): Promise<unknown> => (JSON.parse((await slotscope(['review', '--json', folder])).stdout) as { shape: unknown }).shape
     expect(await shapeAt(await exported('compose', '--plan', plan))).toEqual({ primaries: 3, replicas: 0 })
     expect(await shapeAt(await exported('redis-conf', '--masters', '4', '--replicas', '2'))).toEqual({ primaries: 4, replicas: 8 })
+  })
+
+  it('says where it differs from the source, and which option has no effect', async () => {
+    const { code, stderr } = await slotscope(['export', 'kubernetes', cluster.address(0), '--announce', '10.0.0.1', '--out', join(parent, 'warned')])
+    expect([code, stderr.split('\n')]).toEqual([0, ['Warning: --announce has no effect on the format kubernetes.', expect.stringMatching(/^Warning: The source has no append-only file/), expect.stringMatching(/^Warning: No maxmemory was set/), '']])
+    expect(readFileSync(join(parent, 'warned/redis-cluster.yaml'), 'utf8')).toMatch(/appendonly yes[^]*image: redis:\d+\.\d+\.\d+\n/)
+  })
+
+  it('uses TLS for a planned cluster if --tls is given', async () => {
+    expect(readFileSync(join(await exported('redis-conf', '--tls'), 'conf/redis-7000.conf'), 'utf8')).toMatch(/^port 0\ntls-port 7000\n[^]*^tls-cluster yes\ntls-replication yes$/m)
   })
 
   it('replaces no file, and says what is wrong with its input', async () => {
@@ -111,7 +122,7 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
   it.each(SAVED_FORMS)('is reviewed alike when an editor has saved it as $form', async ({ save }) => {
     const folder = await exported('compose')
     const spoilt = (name: string): string => readFileSync(join(folder, name), 'utf8').replace(/.*:17001:17001\n/, '')
-    for (const name of readdirSync(folder)) writeFileSync(join(folder, name), save(spoilt(name)))
+    for (const name of ['compose.yaml', 'redis.conf', ...readdirSync(join(folder, 'scripts')).map((script) => `scripts/${script}`)]) writeFileSync(join(folder, name), save(spoilt(name)))
     const { code, stdout } = await slotscope(['review', join(folder, 'compose.yaml')])
     expect([code, stdout.split('\n').slice(6, -1)]).toEqual([1, ['Primaries: 3. Replicas: 3.', expect.stringMatching(/^\[ERR\] node-7001: The bus port 17001 is not published/)]])
   })

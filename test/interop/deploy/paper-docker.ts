@@ -1,125 +1,124 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { chownSync, mkdirSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { parse } from 'yaml'
-import { type Finished, run, type Running, start } from '../../support/program.ts'
+import type { Finished } from '../../support/program.ts'
 import { until } from '../../support/until.ts'
+import { DONE, type ExportLab } from './export-lab.ts'
+import { type MainProcess, PaperContainer, type Tools } from './paper-container.ts'
+import type { Env } from './paper-network.ts'
 
 interface Service {
+  readonly user: string
+  readonly entrypoint?: readonly string[]
   readonly command: readonly string[]
-  readonly environment: Readonly<Record<string, string>>
+  readonly environment: Env
   readonly networks: Readonly<Record<string, { readonly ipv4_address?: string } | null>>
   readonly ports?: readonly string[]
   readonly volumes: readonly string[]
+  readonly secrets?: readonly { readonly source: string }[]
   readonly healthcheck?: { readonly test: readonly string[] }
 }
 
 interface Compose {
   readonly services: Readonly<Record<string, Service>>
   readonly networks: Readonly<Record<string, { readonly ipam: { readonly config: readonly { readonly gateway: string }[] } }>>
+  readonly secrets?: Readonly<Record<string, { readonly file: string }>>
 }
 
 /** The addresses of the host and of a client's machine in their own network (RFC 5737). */
 export const HOST_IP = '192.0.2.1'
 const CLIENT_IP = '192.0.2.2'
+/** Docker gives a new volume the owner that its folder has in the image. */
+const DATA_UID = 999
 
 /** As docker-proxy does it. */
 const FORWARDER = `
 const { connect, createServer } = require('node:net')
-for (const [host, port, toHost, toPort] of JSON.parse(process.argv[1])) createServer((a) => {
-  const b = connect(toPort, toHost)
+for (const [host, port, toHost, toPort] of JSON.parse(process.argv[1])) createServer({ noDelay: true }, (a) => {
+  const b = connect({ port: toPort, host: toHost, noDelay: true })
   for (const [from, to] of [[a, b], [b, a]]) from.on('error', () => to.destroy()).pipe(to)
 }).listen(port, host)
 setImmediate(() => console.log('listening'))`
 
-/**
- * A compose file without Docker, all of it in network namespaces of its own: one for the host with a bridge for each network, one for each
- * container, and one for a client outside. The host forwards no packets, so only published ports lead from one network into another.
- */
+/** Plays `docker compose` for the lab's export. Only published ports lead from one network into another, or in from the place `client`. */
 export class PaperDocker {
-  readonly #prefix = `slotscope-${process.pid}-${Math.random().toString(36).slice(2, 6)}`
-  readonly #folder = mkdtempSync(join(tmpdir(), 'slotscope-docker-'))
-  readonly #namespaces: string[] = []
-  readonly #processes: Running[] = []
-  readonly #compose: Compose
+  readonly #lab: ExportLab
+  readonly #tools: Tools
+  readonly #containers = new Map<string, { readonly container: PaperContainer; readonly main: MainProcess }>()
+  #compose: Compose | undefined
+
+  constructor(lab: ExportLab, tools: Tools) {
+    this.#lab = lab
+    this.#tools = tools
+    lab.addStandIn('docker', (args) => this.#command(args))
+  }
+
+  exec(name: string, words: readonly string[]): Promise<Finished> {
+    return this.#containers.get(name)!.container.run(words, parseInt(this.#compose!.services[name]!.user))
+  }
+
+  async isHealthy(name: string): Promise<boolean> {
+    return (await this.exec(name, this.#compose!.services[name]!.healthcheck!.test.slice(1))).code === 0
+  }
+
+  mainOf(name: string): MainProcess {
+    return this.#containers.get(name)!.main
+  }
+
+  async #command(args: readonly string[]): Promise<Finished> {
+    const line = args.join(' ')
+    if (line.startsWith('compose exec ')) {
+      const [name, ...words] = args.slice(args[2] === '-T' ? 3 : 2)
+      return this.exec(name!, words)
+    }
+    if (line === 'compose up -d') await this.#up()
+    else if (line === 'compose down') await Promise.all([...this.#containers.values()].map(({ main }) => main.stop('SIGTERM')))
+    else if (line.startsWith('compose up -d --no-deps --force-recreate ')) await this.mainOf(args[5]!).stop('SIGTERM').then(() => this.#start(args[5]!))
+    else throw new Error(`not played: docker ${line}`)
+    return DONE
+  }
 
   /** docker-compose itself reads the file, and puts in the variables. */
-  constructor(file: string, env: Record<string, string>) {
-    this.#compose = parse(execFileSync('docker-compose', ['-f', file, 'config'], { encoding: 'utf8', env: { ...process.env, ...env } }).replaceAll('$$', '$')) as Compose
+  async #up(): Promise<void> {
+    const isFirst = this.#compose === undefined
+    this.#compose = parse(execFileSync('docker-compose', ['config'], { encoding: 'utf8', cwd: this.#lab.folder }).replaceAll('$$', '$')) as Compose
+    if (isFirst) await this.#connect(this.#compose)
+    for (const name of Object.keys(this.#compose.services)) if (this.#containers.get(name)?.main.isRunning !== true) this.#start(name)
   }
 
-  /** Starts the services that have a health check, and waits until it passes. */
-  async up(): Promise<void> {
-    const { services, networks } = this.#compose
-    this.#addNamespace('host')
-    execFileSync('ip', ['netns', 'exec', this.#at('host'), 'sh', '-c', 'echo 0 > /proc/sys/net/ipv4/ip_forward'])
-    for (const [name, gateway] of [...Object.entries(networks).map(([name, { ipam }]) => [name, ipam.config[0]!.gateway]), ['outside', HOST_IP]] as const) {
-      this.#ip('host', `link add ${name} type bridge`, `addr add ${gateway}/24 dev ${name}`, `link set ${name} up`)
-    }
-    this.#plug('client', 'outside', CLIENT_IP, HOST_IP)
+  async #connect({ services, networks }: Compose): Promise<void> {
+    const { network } = this.#lab
+    for (const [name, { ipam }] of Object.entries(networks)) network.addBridge(name, ipam.config[0]!.gateway)
+    network.addBridge('outside', HOST_IP)
+    network.plug('client', 'outside', CLIENT_IP, HOST_IP)
     const forwards = Object.entries(services).flatMap(([name, service]) => {
-      const [network, place] = Object.entries(service.networks)[0]!
-      const gateway = networks[network]!.ipam.config[0]!.gateway
+      const [bridge, place] = Object.entries(service.networks)[0]!
+      const gateway = networks[bridge]!.ipam.config[0]!.gateway
       const address = place?.ipv4_address ?? gateway.replace(/\d+$/, '250')
-      this.#plug(name, network, address, gateway)
+      network.plug(name, bridge, address, gateway)
       return (service.ports ?? []).map((port) => port.replace('/tcp', '').split(':')).map(([host, onHost, inside]) => [host, Number(onHost), address, Number(inside)])
     })
-    const forwarder = this.#start('host', [process.execPath, '-e', FORWARDER, JSON.stringify(forwards)], {})
+    const forwarder = network.start('host', [process.execPath, '-e', FORWARDER, JSON.stringify(forwards)])
     await until('the ports are published', () => forwarder.output().includes('listening'))
-    const checked = Object.entries(services).filter(([, { healthcheck }]) => healthcheck !== undefined)
-    for (const [name, service] of checked) this.#start(name, this.#commandOf(service), service.environment)
-    for (const [name, { healthcheck, environment }] of checked) await until(`${name} is healthy`, async () => (await this.runIn(name, ['sh', '-c', healthcheck!.test[1]!], environment)).code === 0)
   }
 
-  runService(name: string): Promise<Finished> {
-    const service = this.#compose.services[name]!
-    return this.runIn(name, this.#commandOf(service), service.environment)
+  #start(name: string): void {
+    const { user, entrypoint = [], command, environment, volumes, secrets = [] } = this.#compose!.services[name]!
+    const mounts = Object.fromEntries([
+      ...volumes.map((volume) => volume.split(':')).map(([source, target]) => [target!, source!.startsWith('/') ? source! : this.#volume(source!)] as const),
+      ...secrets.map(({ source }) => [`/run/secrets/${source}`, resolve(this.#lab.folder, this.#compose!.secrets![source]!.file)] as const),
+    ])
+    // The containers share this machine's /usr, so they can't have mounts inside it.
+    const moved = (path: string): string => path.replace(/^\/usr\/local\/etc\//, '/etc/')
+    const container = new PaperContainer(this.#lab, { place: name, tools: this.#tools, env: environment, mounts: Object.fromEntries(Object.entries(mounts).map(([target, source]) => [moved(target), source])) })
+    this.#containers.set(name, { container, main: container.start([...entrypoint, ...command.map(moved)], parseInt(user)) })
   }
 
-  /** @param place `host`, `client` or a service */
-  runIn(place: string, words: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Finished> {
-    return run('ip', ['netns', 'exec', this.#at(place), ...words], { env, timeoutMs: 100_000 })
-  }
-
-  async down(): Promise<void> {
-    await Promise.all(this.#processes.map((each) => each.stop('SIGKILL')))
-    for (const name of this.#namespaces) execFileSync('ip', ['netns', 'del', name])
-    rmSync(this.#folder, { recursive: true })
-  }
-
-  /** There are no mounts: each file is copied, and each path inside the container is replaced by where it really is. */
-  #commandOf({ command, volumes }: Service): string[] {
-    const own = mkdtempSync(join(this.#folder, 'container-'))
-    const mounts = volumes.map((volume) => volume.split(':') as [string, string])
-    const places = new Map(mounts.map(([source, target], at) => [target, source.startsWith('/') ? join(own, `file-${at}`) : own]))
-    for (const [source, target] of mounts) if (source.startsWith('/')) writeFileSync(places.get(target)!, readFileSync(source, 'utf8').replace('dir /data', `dir ${places.get('/data')}`))
-    return command.map((word) => places.get(word) ?? word)
-  }
-
-  #start(place: string, words: readonly string[], env: Readonly<Record<string, string>>): Running {
-    const running = start('ip', ['netns', 'exec', this.#at(place), ...words], { env })
-    this.#processes.push(running)
-    return running
-  }
-
-  #plug(place: string, bridge: string, address: string, gateway: string): void {
-    this.#addNamespace(place)
-    this.#ip('host', `link add v-${place} type veth peer name eth0 netns ${this.#at(place)}`, `link set v-${place} master ${bridge} up`)
-    this.#ip(place, `addr add ${address}/24 dev eth0`, 'link set eth0 up', `route add default via ${gateway}`)
-  }
-
-  #addNamespace(place: string): void {
-    execFileSync('ip', ['netns', 'add', this.#at(place)])
-    this.#namespaces.push(this.#at(place))
-    this.#ip(place, 'link set lo up')
-  }
-
-  #ip(place: string, ...commands: readonly string[]): void {
-    execFileSync('ip', ['-n', this.#at(place), '-batch', '-'], { input: `${commands.join('\n')}\n` })
-  }
-
-  #at(place: string): string {
-    return `${this.#prefix}-${place}`
+  #volume(name: string): string {
+    const folder = join(this.#lab.parent, 'volumes', name)
+    mkdirSync(folder, { recursive: true })
+    chownSync(folder, DATA_UID, DATA_UID)
+    return folder
   }
 }

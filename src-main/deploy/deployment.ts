@@ -1,0 +1,65 @@
+import { type Blueprint, DeployRefusal, type Layout } from './blueprint.ts'
+import type { DeployFormat } from './deploy-data.ts'
+import type { ExportWarning } from './export-data.ts'
+import { hostsOf, isLoopbackIp, placementWarnings, placeNodes, type PlannedNode } from './placement.ts'
+import { warnIf } from './warnings.ts'
+
+/** A blueprint with the user's choices applied: what the formats write down. */
+export interface Deployment extends Omit<Blueprint, 'version'> {
+  readonly layout: Layout
+  readonly image: string
+  readonly isPersistent: boolean
+  /** The machines and their nodes. For Kubernetes, its scheduler decides instead. */
+  readonly hosts: readonly string[]
+  readonly nodes: readonly PlannedNode[]
+}
+
+/** On Linux, the gateway of a Docker network is the host itself. */
+export const DOCKER_GATEWAY = '172.30.0.1'
+
+/** @throws DeployRefusal */
+export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout: Layout): Deployment {
+  if (!/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(layout.name)) throw new DeployRefusal('The name may have up to 40 lower-case letters, digits and hyphens, and must begin with a letter.')
+  const { shards } = blueprint
+  const isScheduled = format === 'kubernetes'
+  const hosts = hostsOf((isScheduled ? undefined : layout.host) ?? (format === 'compose' ? DOCKER_GATEWAY : '127.0.0.1'))
+  if (format === 'compose' && hosts.some(isLoopbackIp)) throw new DeployRefusal('Inside a container, a loopback address is the container itself. Give an address of the machine, or none.')
+  const nodes = placeNodes(shards, hosts, layout.firstPort)
+  const isLocalTrial = format === 'redis-conf' && hosts.every(isLoopbackIp) && !blueprint.needsPassword
+  const isPersistent = layout.withoutPersistence !== true
+  const warnings: ExportWarning[] = [
+    ...warnIf(isPersistent && !blueprint.settings.includes('appendonly yes'), 'aof-added'),
+    ...warnIf(!isPersistent, 'no-persistence'),
+    ...warnIf(layout.withoutPassword === true, 'no-password'),
+    ...blueprint.warnings,
+    ...warnIf(shards.some(({ replicaCount }) => replicaCount === 0), 'no-replica'),
+    ...warnIf(shards.length < 3, 'few-primaries'),
+    ...(isScheduled ? [] : placementWarnings(nodes, hosts)),
+  ]
+  return {
+    ...blueprint, ...programOf(blueprint, isScheduled || format === 'compose' ? layout.image : undefined), layout, isPersistent, hosts, nodes, warnings,
+    settings: [...withPersistence(blueprint.settings, isPersistent), ...replicationSettings(isScheduled || hosts.length > 1)],
+    needsPassword: !isLocalTrial && layout.withoutPassword !== true,
+    tls: blueprint.tls ?? (layout.withTls === true ? { authClients: 'no' } : undefined),
+  }
+}
+
+function programOf({ server, version }: Blueprint, image: string | undefined): Pick<Deployment, 'server' | 'image'> {
+  if (image === undefined) return { server, image: server === 'valkey' ? `valkey/valkey:${version}` : `redis:${version}` }
+  if (!/^[a-z0-9][\w./:@-]{0,254}$/i.test(image)) throw new DeployRefusal('The image must be a name such as redis:7.4.7 or registry.example.com/valkey:9.0.3.')
+  const named = /redis|valkey/.exec(image.split('/').at(-1)!)?.[0]
+  return { server: named === 'redis' || named === 'valkey' ? named : server, image }
+}
+
+function withPersistence(settings: readonly string[], isPersistent: boolean): readonly string[] {
+  // Without the last line, a replica would keep the snapshot of its first sync, and load those old keys at its next start.
+  if (!isPersistent) return [...settings.filter((line) => !/^(appendonly|appendfsync|save) /.test(line)), 'appendonly no', 'save ""', 'rdb-del-sync-files yes']
+  return settings.includes('appendonly yes') ? settings : [...settings.filter((line) => !line.startsWith('appendonly ')), 'appendonly yes']
+}
+
+function replicationSettings(isSpread: boolean): string[] {
+  return [
+    '# Nodes restart one at a time, so there is no second replica to wait for.', 'repl-diskless-sync-delay 0',
+    ...(isSpread ? ['# A replica that moved to another shard could share a machine with its new primary.', 'cluster-allow-replica-migration no'] : []),
+  ]
+}

@@ -1,0 +1,40 @@
+import type { Deployment } from '../../deployment.ts'
+import { TLS_FILES } from '../../scripts/secrets-script.ts'
+import type { Manual } from '../readme.ts'
+import { CONF_FOLDER, INSTANCE_LABEL, namesOf, PORTS } from './names.ts'
+import type { Sized } from './sizes.ts'
+
+export function kubernetesManual(deployment: Deployment, { memory, storage }: Sized): Manual {
+  const { layout: { name, mayShareHosts }, shards, needsPassword, tls, isPersistent } = deployment
+  const names = namesOf(deployment)
+  const selector = `-l ${INSTANCE_LABEL}=${name}`
+  const hostCount = 1 + Math.max(...shards.map(({ replicaCount }) => replicaCount))
+  const createSecrets = [
+    ...(needsPassword ? [`tr -d '\\r\\n' < secrets/password | kubectl create secret generic ${names.passwordSecret} --from-file=password=/dev/stdin`] : []),
+    ...(tls === undefined ? [] : [`kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`]),
+  ]
+  const apply = [`kubectl apply -f ${name}.yaml`, `kubectl rollout status statefulset ${selector} --timeout=15m`]
+  return {
+    start: [
+      `Each pod gets ${memory} of memory, and a volume of ${storage} from the default storage class. The pods create the cluster when all of them run.${mayShareHosts === true || hostCount === 1 ? '' : ` Those of a shard never share a host, so some stay Pending with fewer than ${hostCount} hosts; for a trial on one, export with \`--allow-shared-hosts\`.`}`,
+      [...createSecrets, ...apply],
+    ],
+    connect: [
+      [`kubectl exec -it ${names.statefulSet(0)}-0 -c server -- sh ${CONF_FOLDER}/cli.sh`],
+      `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The NetworkPolicy admits this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
+    ],
+    change: [
+      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops.`,
+      apply,
+      'After you edit the ConfigMap by hand and apply it, or renew a certificate, restart the pods in the same way:',
+      [`kubectl rollout restart statefulset ${selector}`, apply[1]!],
+    ],
+    stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.`],
+    notes: [
+      'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
+      'Pods find each other by name at each start, so all may come back at new addresses. A pod with a new volume joins its shard as a replica; remove its old id with `slotscope trib forget`.',
+      'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. Move all slots off a shard before you delete it.',
+      ...(needsPassword ? ['Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.'] : []),
+    ],
+  }
+}

@@ -1,0 +1,31 @@
+import type { Deployment } from '../../deployment.ts'
+
+/** Each pod has an address of its own, so all take the usual ports. */
+export const PORTS = { client: 6379, bus: 16379, metrics: 9121 } as const
+export const CONF_FOLDER = '/etc/cluster'
+export const TLS_FOLDER = '/etc/cluster-tls'
+export const INSTANCE_LABEL = 'app.kubernetes.io/instance'
+
+export interface Names {
+  readonly configMap: string
+  /** The headless service, which gives each pod its name. */
+  readonly nodesService: string
+  readonly clientService: string
+  readonly passwordSecret: string
+  readonly tlsSecret: string
+  readonly statefulSet: (shard: number) => string
+  /** Selectors cannot be changed, so nothing in here depends on the server or its version. */
+  readonly labels: Readonly<Record<string, string>>
+}
+
+export function namesOf({ layout: { name } }: Deployment): Names {
+  return {
+    configMap: `${name}-conf`,
+    nodesService: `${name}-nodes`,
+    clientService: `${name}-client`,
+    passwordSecret: name,
+    tlsSecret: `${name}-tls`,
+    statefulSet: (shard) => `${name}-shard-${shard}`,
+    labels: { [INSTANCE_LABEL]: name, 'app.kubernetes.io/component': 'cluster-node' },
+  }
+}

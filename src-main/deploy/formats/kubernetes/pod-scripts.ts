@@ -1,0 +1,126 @@
+import type { DeployFile } from '../../deploy-data.ts'
+import type { Deployment } from '../../deployment.ts'
+import { rangeWords } from '../../scripts/create-script.ts'
+import { beforeStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
+import { clusterScript, commonScript } from '../../scripts/script.ts'
+import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
+
+/** A StatefulSet replaces a replica that is gone, so its primary waits for it. */
+const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
+/** The longest run of before-stop.sh with a replica that can take over, and time to save. */
+export const GRACE_SECONDS = 180
+
+/** A pod whose volume is new is a primary without slots or replicas until it has joined its shard. */
+const HAS_ROLE = '{ is_replica "$node" || serves_slots "$node" || [ "$(field "$node" connected_slaves info replication)" -gt 0 ]; }'
+
+/** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
+export function podScripts(deployment: Deployment): DeployFile[] {
+  return [
+    startNodeScript(`sh "$HERE/before-start.sh"\nsh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
+    beforeStartScript(deployment),
+    JOIN,
+    probeScript(HAS_ROLE),
+    beforeStopScript(STOP_TIMES),
+    cliScript('127.0.0.1', PORTS.client),
+    podsScript(deployment),
+    commonScript(deployment, TLS_FOLDER),
+  ]
+}
+
+function podsScript(deployment: Deployment): DeployFile {
+  const { statefulSet, nodesService } = namesOf(deployment)
+  const text = `# The StatefulSet of each shard, its number of pods, and the slots that it gets when the cluster is created.
+SHARDS='${deployment.shards.map((shard, index) => `${statefulSet(index)} ${shard.replicaCount + 1} ${rangeWords(shard)}`).join('\n')}'
+SHARD=\${POD_NAME%-*}
+SELF=127.0.0.1:${PORTS.client}
+
+# other_pods [SHARD]
+other_pods() { echo "$SHARDS" | awk -v only="\${1:-}" -v self="$POD_NAME" 'only == "" || $1 == only { for (n = 0; n < $2; n++) if ($1 "-" n != self) print $1 "-" n }'; }
+
+# The address of a pod that answers. DNS may still give an address that another pod has by now, so the node must state the pod's name.
+node_of() (
+  node=$(getent hosts "$1.${nodesService}" | awk '{ print $1 ":${PORTS.client}"; exit }')
+  [ -n "$node" ] && ask "$node" config get syslog-ident | grep -qxF "$1.$POD_NAMESPACE" && echo "$node"
+)
+`
+  return { path: 'pods.sh', text }
+}
+
+function beforeStartScript({ isPersistent }: Deployment): DeployFile {
+  return clusterScript('before-start.sh', 'Keeps a pod that comes back from replacing good keys with wrong ones, or with none.', `. "$HERE/pods.sh"
+STATE=/data/nodes.conf
+
+# A pod of another shard may have the old address of this replica's primary, and the replica would copy its keys. join.sh finds the right one.
+if [ -s "$STATE" ]; then
+  awk 'NR == FNR { if ($3 ~ /myself/) primary = $4; next }
+    $1 == primary && $3 !~ /noaddr/ { $2 = substr($2, match($2, /:[0-9]+@/)); $3 = $3 ",noaddr" }
+    { print }' "$STATE" "$STATE" > "$STATE.new"
+  sync "$STATE.new"
+  mv "$STATE.new" "$STATE"${isPersistent ? '\n  exit 0' : ''}
+fi
+
+# This pod has no keys. A replica that waits for its primary would copy that, so it must take over first.
+is_orphan() (node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" master_link_status:down && has "$state" 'db[0-9]*:keys=.*')
+for pod in $(other_pods "$SHARD"); do
+  while is_orphan "$pod"; do
+    echo "Waiting until $pod, which has keys, takes over. If it does not, run CLUSTER FAILOVER FORCE there."
+    sleep 2
+  done
+done
+`)
+}
+
+const JOIN = clusterScript('join.sh', 'Runs beside the server until it knows all pods at their present addresses, and has its place in its shard.', `. "$HERE/pods.sh"
+RANGES=$(echo "$SHARDS" | awk -v shard="$SHARD" '$1 == shard { $1 = $2 = ""; print }')
+
+# Sets NODES to the pods that answer, and MISSING to those that this node does not know at their address yet.
+meet_all() {
+  NODES='' MISSING=''
+  known=$(ask "$SELF" cluster nodes)
+  for pod in $(other_pods); do
+    node=$(node_of "$pod") || { MISSING="$MISSING $pod"; continue; }
+    NODES="$NODES $node"
+    id=$(ask "$node" cluster myid)
+    echo "$known" | grep -qF "$id $node@" || { ask "$SELF" cluster meet "\${node%:*}" "\${node##*:}" >/dev/null; MISSING="$MISSING $pod"; }
+  done
+}
+
+follow() { [ "$(ask "$SELF" cluster replicate "$(ask "$1" cluster myid)")" = OK ] && echo "This pod is now a replica of $1."; }
+primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
+
+# Slots are dealt once: if any pod knows an owner, even one that is gone, an empty node must not take its place.
+are_slots_free() {
+  for node in $SELF $NODES; do
+    ask "$node" cluster nodes | awk -v slot="\${1%-*}" '$3 ~ /myself/ { answered = 1 }
+      { for (n = 9; n <= NF; n++) { last = split($n, ends, "-"); if ($n !~ /^\\[/ && ends[1] + 0 <= slot + 0 && slot + 0 <= ends[last] + 0) taken = 1 } }
+      END { exit taken || !answered }' || return 1
+  done
+}
+
+take_place() {
+  if is_replica "$SELF" || serves_slots "$SELF"; then return; fi
+  first=$SELF mates=''
+  for pod in $(other_pods "$SHARD"); do
+    node=$(node_of "$pod") || continue
+    if serves_slots "$node"; then follow "$node"; return; fi
+    [ "$pod" != "$SHARD-0" ] || first=$node
+    mates="$mates $node"
+  done
+  [ -z "$MISSING" ] || return 1
+  # A replica of a primary that is gone has the shard's keys, and will take over.
+  first_id=$(ask "$first" cluster myid)
+  for node in $mates; do case $(primary_of "$node") in - | "$first_id") ;; *) return 1 ;; esac; done
+  if [ "$POD_NAME" != "$SHARD-0" ]; then follow "$first"; return; fi
+  are_slots_free $RANGES && add_slots "$SELF" $RANGES && echo "This pod now serves the slots$RANGES."
+}
+
+has_loaded() { ask "$SELF" ping | grep -qx PONG; }
+until has_loaded; do sleep 0.5; done
+rounds=0
+until meet_all; take_place && [ -z "$MISSING" ]; do
+  rounds=$((rounds + 1))
+  [ $((rounds % 30)) != 10 ] || echo "Still waiting for\${MISSING:- a primary or slots in this shard}."
+  sleep $((rounds < 60 ? 1 : 10))
+done
+echo "This pod has joined the cluster."
+`)

@@ -1,0 +1,51 @@
+import { DeployRefusal } from '../../blueprint.ts'
+import type { Deployment } from '../../deployment.ts'
+
+const MIB = 1024 ** 2
+const UNITS = { Ti: 1024 ** 4, Gi: 1024 ** 3, Mi: MIB } as const
+const USUAL_MEMORY_BYTES = UNITS.Gi
+const LEAST_MEMORY_BYTES = 256 * MIB
+const LEAST_STORAGE_BYTES = 10 * UNITS.Gi
+
+/** A deployment whose maxmemory fits its pods. */
+export interface Sized {
+  readonly settings: readonly string[]
+  /** As Kubernetes writes them. */
+  readonly memory: string
+  readonly storage: string
+  /** The value that maxmemory got, if it had none. */
+  readonly addedMaxmemory: string | undefined
+}
+
+/** A pod gets twice its maxmemory, because saving forks the server. Its volume holds a snapshot and two append-only files. @throws DeployRefusal */
+export function sizesOf({ settings, usedBytes, layout }: Deployment): Sized {
+  const isMaxmemory = (line: string): boolean => line.startsWith('maxmemory ')
+  const maxmemoryBytes = Number(settings.find(isMaxmemory)?.split(' ')[1]) || 0
+  const usualBytes = maxmemoryBytes > 0 ? Math.max(roundUp(2 * maxmemoryBytes, MIB), LEAST_MEMORY_BYTES) : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
+  const memoryBytes = layout.memory === undefined ? usualBytes : bytesOf(layout.memory)
+  const leastBytes = Math.max(roundUp(1.25 * maxmemoryBytes, MIB), 64 * MIB)
+  if (memoryBytes < leastBytes) throw new DeployRefusal(`A pod needs at least ${quantity(leastBytes)} of memory, or it is killed before it reaches maxmemory.`)
+  const storageBytes = layout.storage === undefined ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), LEAST_STORAGE_BYTES) : bytesOf(layout.storage)
+  const addedMaxmemory = maxmemoryBytes > 0 ? undefined : `${Math.floor(memoryBytes / 2 / MIB)}mb`
+  return {
+    settings: addedMaxmemory === undefined ? settings : [...settings.filter((line) => !isMaxmemory(line)), `maxmemory ${addedMaxmemory}`],
+    memory: quantity(memoryBytes),
+    storage: quantity(storageBytes),
+    addedMaxmemory,
+  }
+}
+
+function roundUp(bytes: number, unitBytes: number): number {
+  return Math.ceil(bytes / unitBytes) * unitBytes
+}
+
+function bytesOf(text: string): number {
+  const found = /^([1-9]\d{0,5})(Mi|Gi|Ti)$/.exec(text)
+  if (found === null) throw new DeployRefusal('A size must be a whole number with Mi, Gi or Ti, such as 512Mi or 4Gi.')
+  return Number(found[1]) * UNITS[found[2] as keyof typeof UNITS]
+}
+
+function quantity(bytes: number): string {
+  const [unit, unitBytes] = Object.entries(UNITS).find(([, each]) => bytes % each === 0)!
+  return `${bytes / unitBytes}${unit}`
+}

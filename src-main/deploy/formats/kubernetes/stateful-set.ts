@@ -1,0 +1,97 @@
+import type { Deployment } from '../../deployment.ts'
+import { IMAGE_UID } from '../common-text.ts'
+import { CONF_FOLDER, namesOf, PORTS, TLS_FOLDER } from './names.ts'
+import { GRACE_SECONDS } from './pod-scripts.ts'
+import type { Sized } from './sizes.ts'
+
+const EXPORTER_IMAGE = 'oliver006/redis_exporter:v1.83.0'
+const HOST_KEY = 'kubernetes.io/hostname'
+const ZONE_KEY = 'topology.kubernetes.io/zone'
+/** With the pod's own, what the Pod Security level "restricted" demands. */
+const CONTAINER_SECURITY = { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } }
+const POD_SECURITY = { runAsNonRoot: true, runAsUser: IMAGE_UID, runAsGroup: IMAGE_UID, fsGroup: IMAGE_UID, fsGroupChangePolicy: 'OnRootMismatch', seccompProfile: { type: 'RuntimeDefault' } }
+
+/**
+ * Each shard has its own, because pods of one StatefulSet share their labels, and the scheduler keeps pods apart by label.
+ * @param checksum of the ConfigMap, so that a change there restarts the pods
+ */
+export function statefulSet(deployment: Deployment, shard: number, sized: Sized, checksum: string): unknown {
+  const { layout, shards, tls } = deployment
+  const names = namesOf(deployment)
+  const labels = { ...names.labels, shard: String(shard) }
+  const scraping = layout.withMetrics === true ? { 'prometheus.io/scrape': 'true', 'prometheus.io/port': String(PORTS.metrics) } : {}
+  const pod = {
+    automountServiceAccountToken: false,
+    enableServiceLinks: false,
+    // The pod's pause process is then the first, and collects the processes that scripts leave behind.
+    shareProcessNamespace: true,
+    terminationGracePeriodSeconds: GRACE_SECONDS,
+    securityContext: POD_SECURITY,
+    affinity: { podAntiAffinity: antiAffinity(labels, layout.mayShareHosts === true) },
+    // Pods with the same number are primaries at the same time, and no host should have most of those.
+    topologySpreadConstraints: [{ maxSkew: 1, topologyKey: HOST_KEY, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: names.labels }, matchLabelKeys: ['apps.kubernetes.io/pod-index'] }],
+    containers: [serverContainer(deployment, sized), ...(layout.withMetrics === true ? [metricsContainer(deployment)] : [])],
+    volumes: [{ name: 'conf', configMap: { name: names.configMap } }, ...(tls === undefined ? [] : [{ name: 'tls', secret: { secretName: names.tlsSecret, defaultMode: 0o440 } }])],
+  }
+  return {
+    apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: names.statefulSet(shard), labels },
+    spec: {
+      serviceName: names.nodesService,
+      replicas: shards[shard]!.replicaCount + 1,
+      // No pod is ready before the cluster is ok, so none may wait for another to start.
+      podManagementPolicy: 'Parallel',
+      minReadySeconds: 5,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels, annotations: { 'checksum/conf': checksum, ...scraping } }, spec: pod },
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: sized.storage } } } }],
+    },
+  }
+}
+
+function antiAffinity(shardLabels: Readonly<Record<string, string>>, mayShareHosts: boolean): unknown {
+  const apart = (topologyKey: string): unknown => ({ topologyKey, labelSelector: { matchLabels: shardLabels } })
+  const preferred = (mayShareHosts ? [HOST_KEY, ZONE_KEY] : [ZONE_KEY]).map((key) => ({ weight: 100, podAffinityTerm: apart(key) }))
+  return { ...(mayShareHosts ? {} : { requiredDuringSchedulingIgnoredDuringExecution: [apart(HOST_KEY)] }), preferredDuringSchedulingIgnoredDuringExecution: preferred }
+}
+
+function serverContainer(deployment: Deployment, { memory }: Sized): unknown {
+  const exec = (script: string, ...args: string[]): object => ({ exec: { command: ['sh', `${CONF_FOLDER}/${script}`, ...args] } })
+  const fields = { POD_IP: 'status.podIP', POD_NAME: 'metadata.name', POD_NAMESPACE: 'metadata.namespace' }
+  return {
+    name: 'server',
+    image: deployment.image,
+    command: ['sh', `${CONF_FOLDER}/start-node.sh`],
+    args: [`${deployment.server}-server`, `${CONF_FOLDER}/redis.conf`, '--cluster-announce-ip', '$(POD_IP)', '--syslog-ident', '$(POD_NAME).$(POD_NAMESPACE)'],
+    env: [...Object.entries(fields).map(([name, fieldPath]) => ({ name, valueFrom: { fieldRef: { fieldPath } } })), passwordVariable(deployment)],
+    ports: [{ name: 'client', containerPort: PORTS.client }, { name: 'bus', containerPort: PORTS.bus }],
+    resources: { requests: { cpu: '250m', memory }, limits: { cpu: '2', memory } },
+    readinessProbe: { ...exec('probe.sh', 'ready', String(PORTS.client)), periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 2 },
+    livenessProbe: { ...exec('probe.sh', 'live', String(PORTS.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+    lifecycle: { preStop: exec('before-stop.sh', `127.0.0.1:${PORTS.client}`) },
+    securityContext: CONTAINER_SECURITY,
+    volumeMounts: [{ name: 'conf', mountPath: CONF_FOLDER, readOnly: true }, { name: 'data', mountPath: '/data' }, ...tlsMounts(deployment)],
+  }
+}
+
+function metricsContainer(deployment: Deployment): unknown {
+  // It talks to its own pod over loopback, for which the certificate need not be made.
+  const tlsValues = { REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true', REDIS_EXPORTER_TLS_CLIENT_CERT_FILE: `${TLS_FOLDER}/tls.crt`, REDIS_EXPORTER_TLS_CLIENT_KEY_FILE: `${TLS_FOLDER}/tls.key` }
+  const values = deployment.tls === undefined ? { REDIS_ADDR: `redis://127.0.0.1:${PORTS.client}` } : { REDIS_ADDR: `rediss://127.0.0.1:${PORTS.client}`, ...tlsValues }
+  return {
+    name: 'metrics',
+    image: EXPORTER_IMAGE,
+    env: [...Object.entries(values).map(([name, value]) => ({ name, value })), passwordVariable(deployment)],
+    ports: [{ name: 'metrics', containerPort: PORTS.metrics }],
+    resources: { requests: { cpu: '10m', memory: '64Mi' }, limits: { cpu: '200m', memory: '64Mi' } },
+    securityContext: CONTAINER_SECURITY,
+    volumeMounts: tlsMounts(deployment),
+  }
+}
+
+function passwordVariable(deployment: Deployment): unknown {
+  return { name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: { name: namesOf(deployment).passwordSecret, key: 'password', optional: !deployment.needsPassword } } }
+}
+
+function tlsMounts({ tls }: Deployment): unknown[] {
+  return tls === undefined ? [] : [{ name: 'tls', mountPath: TLS_FOLDER, readOnly: true }]
+}

@@ -1,0 +1,69 @@
+import type { DeployFile } from '../deploy-data.ts'
+import type { Deployment } from '../deployment.ts'
+import type { ExportedFile } from '../export-data.ts'
+import type { PlannedNode } from '../placement.ts'
+import { type AddressOf, createScript, waitReadyScript } from '../scripts/create-script.ts'
+import { beforeStopScript } from '../scripts/node-scripts.ts'
+import { commonScript } from '../scripts/script.ts'
+import { secretNames, secretsScripts } from '../scripts/secrets-script.ts'
+import { type Part, readme } from './readme.ts'
+
+/** A format whose nodes run on machines that the user names. */
+export interface MachineFormat {
+  /** The files of one machine. */
+  readonly files: (own: readonly PlannedNode[]) => DeployFile[]
+  /** Lines for the end of make-secrets.sh. */
+  readonly afterSecrets?: string
+  /** Commands for each machine. */
+  readonly start: readonly string[]
+  /** Commands for the first machine, which end with 0 only when the cluster is ready. */
+  readonly create: readonly string[]
+  readonly connect: string
+  /** What to do with edited files before a restart. */
+  readonly change: string
+  readonly restart: readonly string[]
+  readonly stop: string
+  readonly notes: readonly string[]
+}
+
+/** With several machines, each gets a folder that is named after its address. */
+export function machineFiles(deployment: Deployment, format: MachineFormat): ExportedFile[] {
+  const { hosts, nodes } = deployment
+  const isSpread = hosts.length > 1
+  const files = hosts.flatMap((host) => inFolder(isSpread ? host : '', format.files(nodes.filter((node) => node.host === host))))
+  const copying = isSpread ? `for host in ${hosts.join(' ')}; do cp -Rp secrets "$host"; done\n` : ''
+  const names = [...new Set([...hosts, '127.0.0.1'])].map((host) => `IP:${host}`)
+  const onEach = isSpread ? ' Do this on one machine after the other, in its folder.' : ''
+  return [...files, ...secretsScripts(deployment, names, `${format.afterSecrets ?? ''}${copying}`), readme(deployment, {
+    start: isSpread ? spreadStart(deployment, format) : [[...format.start, ...format.create]],
+    connect: [[format.connect], `Applications start from ${nodes.slice(0, 3).map(hostAddress).join(', ')}.`],
+    change: [`${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`, format.restart],
+    stop: [[format.stop], `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`],
+    notes: [...format.notes, ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
+  })]
+}
+
+function spreadStart(deployment: Deployment, { start, create }: MachineFormat): Part[] {
+  const { hosts, nodes } = deployment
+  const rows = hosts.map((host) => `| ${host} | ${nodes.filter((node) => node.host === host).map(({ port, primaryIndex }) => (primaryIndex === undefined ? `${port}` : `${port} (replica of ${nodes[primaryIndex]!.port})`)).join(', ')} |`)
+  return [
+    ['| machine | ports |', '|---|---|', ...rows].join('\n'),
+    `The machines must reach each other on these ports, and on the bus ports 10000 above. Close the bus ports to everybody else. Copy each machine's folder to it${secretNames(deployment).length === 0 ? '' : ', with `secrets` and its permissions'}. In that folder, on each machine:`,
+    start,
+    `Then on ${hosts[0]}:`,
+    create,
+  ]
+}
+
+export function hostAddress({ host, port }: PlannedNode): string {
+  return `${host}:${port}`
+}
+
+export function inFolder(folder: string, files: readonly DeployFile[]): DeployFile[] {
+  return files.map((file) => (folder === '' ? file : { ...file, path: `${folder}/${file.path}` }))
+}
+
+/** The scripts that all these formats have. Nobody restarts a replica that is down, so a primary does not wait long for one. */
+export function machineScripts(deployment: Deployment, secrets: string, addressOf: AddressOf): DeployFile[] {
+  return [createScript(deployment.nodes, addressOf), waitReadyScript(deployment.nodes, addressOf), beforeStopScript({ replicaSeconds: 3, drainSeconds: 2 }), commonScript(deployment, secrets)]
+}

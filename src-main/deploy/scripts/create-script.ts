@@ -1,0 +1,67 @@
+import type { DeployFile } from '../deploy-data.ts'
+import type { PlannedNode } from '../placement.ts'
+import { clusterScript } from './script.ts'
+
+/** A node's `host:port`, as a word of the shell. */
+export type AddressOf = (node: PlannedNode) => string
+
+export function rangeWords({ slotRanges }: Pick<PlannedNode, 'slotRanges'>): string {
+  return slotRanges.map(([first, last]) => `${first}-${last}`).join(' ')
+}
+
+/** `redis-cli --cluster create` would deal the slots evenly and choose the replicas, and refuses to run twice. */
+export function createScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
+  const primaries = nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
+  const replicas = nodes.filter(({ primaryIndex }) => primaryIndex !== undefined)
+  return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots.', `NODES="${nodes.map(addressOf).join(' ')}"
+FIRST="${addressOf(nodes[0]!)}"
+NEW_REPLICAS=
+
+${FUNCTIONS}
+for node in $NODES; do
+  check_password "$node"
+  wait_for "$node answers" answers "$node"
+done
+
+if all_alone; then
+${primaries.map((node) => `  serve "${addressOf(node)}" ${node.index + 1} ${rangeWords(node)}`).join('\n')}
+fi
+
+for node in $NODES; do [ "$node" = "$FIRST" ] || must "$node" cluster meet "\${FIRST%:*}" "\${FIRST##*:}"; done
+for node in $NODES; do wait_for "$node knows all nodes" knows "$node" ${nodes.length}; done
+${replicas.map((node) => `follow "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
+  for id in $NEW_REPLICAS; do wait_for "$node knows all replicas" knows_replica "$node" "$id"; done
+done
+sh "$HERE/wait-ready.sh"
+`)
+}
+
+export function waitReadyScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
+  return clusterScript('wait-ready.sh', 'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).', `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
+  check_password "$node"
+  wait_for "$node is ready" is_ready "$node"
+done
+echo "The cluster is ready at ${addressOf(nodes[0]!)}."
+`)
+}
+
+const FUNCTIONS = `info() { field "$1" "$2" cluster info; }
+answers() { ask "$1" ping | grep -qx PONG; }
+knows() { [ "$(ask "$1" cluster nodes | grep -v handshake | grep -c connected)" -ge "$2" ]; }
+knows_replica() { ask "$1" cluster nodes | grep -q "^$2 .*slave"; }
+all_alone() { for each in $NODES; do [ "$(info "$each" cluster_known_nodes)" = 1 ] || return 1; done; }
+
+# serve NODE EPOCH RANGE...
+serve() {
+  node=$1; epoch=$2; shift 2
+  [ "$(info "$node" cluster_my_epoch)" != 0 ] || must "$node" cluster set-config-epoch "$epoch"
+  serves_slots "$node" || add_slots "$node" "$@"
+}
+
+# follow NODE PRIMARY. A node that has slots or a primary stays as it is.
+follow() {
+  if serves_slots "$1" || is_replica "$1"; then return; fi
+  must "$1" cluster replicate "$(ask "$2" cluster nodes | awk '$3 ~ /myself/ { print ($4 == "-" ? $1 : $4) }')"
+  NEW_REPLICAS="$NEW_REPLICAS $(ask "$1" cluster myid)"
+}
+`

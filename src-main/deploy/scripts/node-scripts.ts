@@ -1,0 +1,95 @@
+import type { DeployFile } from '../deploy-data.ts'
+import { clusterScript } from './script.ts'
+
+/** The official images' entrypoint loads the modules that come with Redis 8. */
+export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules that the image has.
+! command -v docker-entrypoint.sh >/dev/null || set -- docker-entrypoint.sh "$@"
+`
+
+/** @param first lines that run before the server */
+export function startNodeScript(first = ''): DeployFile {
+  return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`${first}[ -n "$REDIS_PASSWORD" ] || exec "$@"
+
+# Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines.
+escaped=$(printf %s "$REDIS_PASSWORD" | od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')
+exec "$@" --include /dev/fd/3 3<<END
+requirepass "$escaped"
+masterauth "$escaped"
+END
+`)
+}
+
+export function cliScript(host: string, port: number): DeployFile {
+  return clusterScript('cli.sh', 'cli.sh [COMMAND...]: the command-line client, logged in.', `TIMEOUT=\ncli -c -h ${host} -p ${port} "$@"\n`)
+}
+
+/** @param moreForReady a further condition of the shell on `$node` */
+export function probeScript(moreForReady?: string): DeployFile {
+  return clusterScript('probe.sh', 'probe.sh live|ready PORT. A node that is loading or busy is live. Ready means that the cluster is ok, and a replica is in sync.', `# The caller has a time limit, and BusyBox's timeout would leave a process behind each time.
+TIMEOUT=
+node=127.0.0.1:$2
+case $1 in
+  live) is_live "$node" || fail 'The node does not answer.' ;;
+  *) is_ready "$node"${moreForReady === undefined ? '' : ` && ${moreForReady}`} || fail 'The cluster is not ok, or the node is not in sync.' ;;
+esac
+`)
+}
+
+export interface StopTimes {
+  /** How long a primary waits for a replica that can take over. */
+  readonly replicaSeconds: number
+  /** How long the node goes on redirecting clients. */
+  readonly drainSeconds: number
+}
+
+export function beforeStopScript({ replicaSeconds, drainSeconds }: StopTimes): DeployFile {
+  return clusterScript('before-stop.sh', 'before-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
+check_password "$self"
+! ask "$self" ping | grep -q 'Connection refused' || exit 0
+
+is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
+has_offset() { [ "$(field "$1" slave_repl_offset info replication)" -ge "$2" ] 2>/dev/null; }
+has_written_aof() { ! ask "$self" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
+
+# A replica loses its election if another one runs at the same moment, or if its last one was less than 4 node timeouts ago.
+# It can do without votes once the primary takes no writes and all earlier ones have arrived.
+take_over() {
+  [ "$(ask "$self" client pause 20000 write)" = OK ] || return 1
+  if within 3 has_offset "$1" "$(field "$self" master_repl_offset info replication)"; then
+    ask "$1" cluster failover takeover >/dev/null
+    within 5 is_replica "$self" || return 1
+  fi
+  ask "$self" client unpause >/dev/null
+  is_replica "$self"
+}
+
+# A node without slots has nothing to hand over. One that does not answer may have some.
+hand_over() {
+  view=$(ask "$self" cluster nodes)
+  own=$(echo "$view" | grep myself) || return 1
+  [ -n "$(echo "$own" | awk 'NF > 8')" ] || return 0
+  known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
+  [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
+  replica=$(echo "$known" | while read -r id node; do
+    if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && ! is_stopping "$node"; then echo "$node"; break; fi
+  done)
+  [ -n "$replica" ] && [ "$(ask "$replica" cluster failover)" = OK ] || return 1
+  within 6 is_replica "$self" || take_over "$replica" || return 1
+  echo "$replica has taken over from $self."
+}
+
+must_hand_over() { within ${replicaSeconds} hand_over || fail "No replica that is in sync has taken over from $self."; }
+
+must_hand_over
+# The setting tells a primary that stops at the same time not to choose this node. It is taken back if the script does not finish.
+trap 'ask "$self" config set cluster-replica-no-failover no >/dev/null' EXIT
+trap 'exit 1' HUP INT TERM
+ask "$self" config set cluster-replica-no-failover yes >/dev/null
+# Clients learn of the new primary from this node's redirects.
+sleep ${drainSeconds}
+must_hand_over
+# A server refuses to stop while it writes its first append-only file after a sync.
+within 30 has_written_aof || echo "$self is still rewriting its append-only file."
+trap - EXIT
+`)
+}

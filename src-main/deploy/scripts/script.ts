@@ -1,0 +1,75 @@
+import type { DeployFile } from '../deploy-data.ts'
+import type { Deployment } from '../deployment.ts'
+
+/* Scripts are POSIX sh, and use only the tools that both Debian's slim image and BusyBox have. */
+
+export function script(path: string, purpose: string, body: string): DeployFile {
+  return { path, text: `#!/bin/sh\n${purpose.replaceAll(/^/gm, '# ')}\nset -eu\n${body}`, isExecutable: true }
+}
+
+/** A script that uses common.sh beside it. */
+export function clusterScript(path: string, purpose: string, body: string): DeployFile {
+  return script(path, purpose, `HERE=$(dirname "$0")\n. "$HERE/common.sh"\n\n${body}`)
+}
+
+/** @param secrets the folder with the password and the certificates, as a word of the shell */
+export function commonScript({ server, needsPassword, tls }: Deployment, secrets: string): DeployFile {
+  const tlsOptions = tls === undefined ? '' : ' --tls --cacert "$SECRETS/ca.crt" --cert "$SECRETS/tls.crt" --key "$SECRETS/tls.key"'
+  const text = String.raw`# What the other scripts share. A NODE is HOST:PORT.
+SECRETS="${secrets}"
+
+# The password goes through the environment, because everybody can read a program's arguments.
+[ ! -e "$SECRETS/password" ] || REDIS_PASSWORD=$(tr -d '\r' < "$SECRETS/password")
+${needsPassword ? ': "${REDIS_PASSWORD:?There is no password. README.md says how to make one.}"' : ': "${REDIS_PASSWORD:=}"'}
+unset REDISCLI_AUTH VALKEYCLI_AUTH
+[ -z "$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"
+
+TIMEOUT=
+! command -v timeout >/dev/null || TIMEOUT='timeout 5'
+cli() { $TIMEOUT ${server}-cli${tlsOptions} "$@"; }
+${FUNCTIONS}`
+  return { path: 'common.sh', text }
+}
+
+const FUNCTIONS = `ask() (node=$1; shift; cli -h "\${node%:*}" -p "\${node##*:}" "$@" 2>&1 </dev/null | tr -d '\\r')
+fail() { echo "$*" >&2; exit 1; }
+
+must() {
+  reply=$(ask "$@")
+  [ "$reply" = OK ] || fail "$1 replied to $2 $3: $reply"
+}
+
+# field NODE NAME COMMAND...
+field() (node=$1; name=$2; shift 2; ask "$node" "$@" | sed -n "s/^$name://p")
+has() { printf '%s\\n' "$1" | grep -qx "$2"; }
+is_live() { ask "$1" ping | grep -Eq '^(PONG|LOADING|BUSY|MASTERDOWN|ERR max)'; }
+is_replica() { [ "$(field "$1" role info replication)" = slave ]; }
+serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }'; }
+
+# The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
+is_ready() (
+  state=$(ask "$1" cluster info; ask "$1" info replication)
+  has "$state" cluster_state:ok && has "$state" cluster_slots_assigned:16384 && { has "$state" role:master || has "$state" master_link_status:up; }
+)
+
+# add_slots NODE FIRST-LAST...
+add_slots() (node=$1; shift; must "$node" cluster addslots $(for range in "$@"; do seq "\${range%-*}" "\${range#*-}"; done))
+
+# within SECONDS COMMAND...: whether the command succeeds in time.
+within() (
+  deadline=$(($(date +%s) + $1)); shift
+  until "$@"; do
+    [ "$(date +%s)" -le "$deadline" ] || exit 1
+    sleep 0.3
+  done
+)
+
+# wait_for WHAT COMMAND...
+wait_for() (
+  what=$1; shift
+  within 5 "$@" || { echo "Waiting until $what."; within "\${WAIT_SECONDS:-300}" "$@"; } || fail "Gave up waiting until $what."
+)
+
+# Waiting does not help against a wrong password, so that ends the script at once.
+check_password() { ! ask "$1" ping | grep -q NOAUTH || fail "$1 does not accept this password."; }
+`

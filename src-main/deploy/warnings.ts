@@ -1,0 +1,21 @@
+import type { ExportWarning, ExportWarningCode } from './export-data.ts'
+
+const TEXTS: Readonly<Record<ExportWarningCode, (detail: string) => string>> = {
+  'aof-added': () => 'The source has no append-only file. The export has one, because a primary that restarts without its keys empties its replicas, too.',
+  'no-persistence': () => 'Nothing is kept on disk. A shard loses all its keys when its nodes stop together, or when its primary restarts before a replica has taken over.',
+  'no-password': () => 'There is no password. Whoever reaches a node can read and change everything.',
+  'tls-only': () => 'The source also takes connections without TLS. The export takes only TLS.',
+  'settings-unread': () => 'The source does not allow CONFIG GET, so the export has default settings.',
+  'old-server': (version) => `The scripts need Redis 6.2 or newer. The source has ${version}, so the export does not keep its version.`,
+  'maxmemory-added': (size) => `No maxmemory was set. The export sets ${size}, half of a pod's memory; beyond that, maxmemory-policy applies.`,
+  'no-replica': () => 'A shard without a replica is down while its primary restarts.',
+  'few-primaries': () => 'With fewer than 3 primaries, there is no majority to replace one that fails.',
+  'one-machine': () => 'All nodes are on one machine, so the cluster does not survive its loss. Give three or more addresses to spread them.',
+  'no-majority': (host) => `${host} has half of the primaries or more, so no replica takes over when it fails. Give three or more addresses.`,
+  'shared-hosts': () => 'A primary and its replica may run on one host, and then fail together.',
+}
+
+/** The warning, as a list of one, if its condition holds. */
+export function warnIf(holds: boolean, code: ExportWarningCode, detail = ''): ExportWarning[] {
+  return holds ? [{ code, detail, text: TEXTS[code](detail) }] : []
+}

@@ -1,0 +1,91 @@
+import type { IStatefulSet } from 'kubernetes-models/apps/v1'
+import { describe, expect, it } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import { type Blueprint, type Layout, plannedBlueprint } from '../../src-main/deploy/blueprint.ts'
+import type { DeployFormat } from '../../src-main/deploy/deploy-data.ts'
+import { DEFAULT_LAYOUT, exportFiles } from '../../src-main/deploy/export.ts'
+
+const PLANNED = plannedBlueprint(3, 1)
+const SANDBOX: Blueprint = { ...PLANNED, settings: ['appendonly no', 'save ""', 'maxmemory 0'] }
+const exported = (format: DeployFormat, blueprint = PLANNED, layout: Partial<Layout> = {}) => exportFiles(format, blueprint, { ...DEFAULT_LAYOUT, ...layout })
+const textOf = (...args: Parameters<typeof exported>): string => exported(...args).map(({ text }) => text).join('\n')
+const warningsOf = (...args: Parameters<typeof exported>): string[] => exported(...args).flatMap(({ warnings = [] }) => warnings.map(({ code }) => code))
+
+describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('an export as %s', (format) => {
+  it('keeps keys on disk unless that is refused, and says so either way', () => {
+    expect(textOf(format, SANDBOX).match(/appendonly \w+/g)).toContain('appendonly yes')
+    expect(textOf(format, SANDBOX)).not.toContain('appendonly no')
+    expect(textOf(format, PLANNED, { withoutPersistence: true })).not.toContain('appendonly yes')
+    expect([warningsOf(format, SANDBOX)[0], warningsOf(format, PLANNED, { withoutPersistence: true })[0]]).toEqual(['aof-added', 'no-persistence'])
+    expect(warningsOf(format)).not.toContain('aof-added')
+  })
+
+  it('carries TLS over, for clients, the bus and replication', () => {
+    expect(textOf(format, { ...PLANNED, tls: { authClients: 'optional' } })).toMatch(/tls-auth-clients optional\s+tls-cluster yes\s+tls-replication yes/)
+  })
+
+  it('needs a password on a network unless that is refused, and has none in any arguments', () => {
+    const text = textOf(format, PLANNED, { host: '10.0.0.1' })
+    expect(text).not.toMatch(/--requirepass|--masterauth|--from-literal|protected-mode no|optional: true/)
+    expect(text).toContain('${REDIS_PASSWORD:?')
+    expect(textOf(format, PLANNED, { host: '10.0.0.1', withoutPassword: true })).toContain('protected-mode no')
+    expect(warningsOf(format, PLANNED, { withoutPassword: true })).toContain('no-password')
+  })
+})
+
+describe('several machines', () => {
+  const hostList = (count: number): string => Array.from({ length: count }, (_, index) => `10.0.0.${index + 1}`).join(', ')
+
+  it.each([[3, 1, 3], [3, 1, 6], [3, 2, 3], [5, 2, 4], [4, 1, 3]])('share %i primaries with %i replicas each evenly among %i, and keep each shard apart', (primaries, replicas, hostCount) => {
+    const files = exported('redis-conf', plannedBlueprint(primaries, replicas), { host: hostList(hostCount) })
+    const pairs = [...files.find(({ path }) => path === '10.0.0.1/create-cluster.sh')!.text.matchAll(/^follow "(.*):\d+" "((.*):\d+)"/gm)]
+    const shards = [...Map.groupBy(pairs, (pair) => pair[2]).values()].map((shard) => new Set([shard[0]![3], ...shard.map((pair) => pair[1])]).size)
+    expect(shards).toEqual(Array(primaries).fill(replicas + 1))
+    const loads = [...Map.groupBy(files.filter(({ path }) => path.endsWith('.conf')), ({ path }) => path.split('/')[0]).values()].map(({ length }) => length)
+    expect([loads.length, Math.max(...loads) - Math.min(...loads) <= 1]).toEqual([hostCount, true])
+  })
+
+  it('get a compose file each, and only the first creates the cluster', () => {
+    const files = exported('compose', PLANNED, { host: hostList(3) }).filter(({ path }) => path.endsWith('compose.yaml'))
+    expect(files.map(({ text }) => Object.keys((parseAllDocuments(text)[0]!.toJS() as { services: object }).services))).toEqual([['node-7000', 'node-7005', 'create'], ['node-7001', 'node-7003'], ['node-7002', 'node-7004']])
+  })
+
+  it('are warned of while the loss of one stops the cluster', () => {
+    expect([1, 2, 3].map((count) => warningsOf('systemd', PLANNED, { host: hostList(count) }))).toEqual([['one-machine'], ['no-majority'], []])
+  })
+})
+
+describe('pods', () => {
+  const setOf = (blueprint: Blueprint, layout: Partial<Layout> = {}): IStatefulSet => parseAllDocuments(exported('kubernetes', blueprint, layout)[0]!.text).map((document) => document.toJS() as IStatefulSet).find(({ kind }) => kind === 'StatefulSet')!
+  const sizesOf = (...args: Parameters<typeof setOf>): unknown[] => {
+    const { template, volumeClaimTemplates } = setOf(...args).spec!
+    return [template.spec!.containers[0]!.resources?.limits?.['memory'], volumeClaimTemplates![0]!.spec!.resources!.requests!['storage']]
+  }
+
+  it('are sized by maxmemory, by the memory in use, or as the user says', () => {
+    expect(sizesOf(PLANNED)).toEqual(['1Gi', '10Gi'])
+    expect(sizesOf({ ...PLANNED, settings: [`maxmemory ${6 * 1024 ** 3}`] })).toEqual(['12Gi', '24Gi'])
+    expect(sizesOf({ ...SANDBOX, usedBytes: 1024 ** 3 })).toEqual(['4Gi', '10Gi'])
+    expect(sizesOf(PLANNED, { memory: '1536Mi', storage: '1Ti' })).toEqual(['1536Mi', '1Ti'])
+  })
+
+  it('are replaced when a setting changes', () => {
+    expect(setOf({ ...PLANNED, settings: [...PLANNED.settings, 'appendfsync always'] }).spec!.template).not.toEqual(setOf(PLANNED).spec!.template)
+  })
+
+  it('run the server of their image', () => {
+    expect(setOf(PLANNED, { image: 'example.com/redis/valkey:9.0.3' }).spec!.template.spec!.containers[0]!.args?.[0]).toBe('valkey-server')
+  })
+})
+
+it.each<[DeployFormat, Partial<Layout>, RegExp]>([
+  ['systemd', { host: '10.0.0.1,10.0.0.1' }, /given twice/],
+  ['systemd', { host: '10.0.0.1,127.0.0.1' }, /cannot reach a loopback/],
+  ['systemd', { host: '10.0.0.1,10.0.0.2' }, /takes 3 machines/],
+  ['systemd', { host: '10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4' }, /more machines than the 3 nodes/],
+  ['compose', { image: 'redis:7 $(id)' }, /The image must be/],
+  ['kubernetes', { memory: '4GB' }, /A size must be/],
+  ['kubernetes', { memory: '1Gi' }, /at least 1280Mi/],
+])('refuses %s with %j', (format, layout, reason) => {
+  expect(() => exported(format, { ...plannedBlueprint(1, 2), settings: [`maxmemory ${1024 ** 3}`] }, layout)).toThrow(reason)
+})

@@ -1,0 +1,57 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { lacksNamespaces } from '../../support/network-namespace.ts'
+import { isMissing } from '../../support/program.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { Application } from './application.ts'
+import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
+import { paperMachines } from './paper-systemd.ts'
+
+const WHAT = 'rolling restarts of exports'
+const SLOW = { timeout: 300_000 }
+const HOSTS = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
+const KINDS = { conf: kindsOr('redis-8.8'), systemd: kindsOr('redis-7.4') }
+
+describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || Object.values(KINDS).flat().some((kind) => isKindMissing(kind, WHAT)))('the export of a sandbox', () => {
+  it.each(KINDS.conf)('as redis.conf files keeps its keys through a rolling restart and a stop, on %s', SLOW, async (kind) => {
+    const lab = new ExportLab(kind)
+    onTestFinished(() => lab.close())
+    const env = { REDIS_PASSWORD: PASSWORD }
+    await lab.exportSandbox('redis-conf', IS_THOROUGH)
+    await lab.follow('Start', env)
+    const application = new Application(lab, 'host', () => '127.0.0.1:7000')
+    await application.fill()
+    const pids = async (): Promise<string[]> => expectSuccess(await lab.shell('cat data/*/redis.pid')).trim().split('\n')
+    const before = await pids()
+    await application.expectUndisturbedBy(() => lab.follow('Restart', env))
+    expect(new Set([...before, ...(await pids())]).size).toBe(12)
+
+    expect(await lab.shell('./stop.sh 7003\n./before-stop.sh 127.0.0.1:7000', env)).toMatchObject({ code: 1, stderr: 'No replica that is in sync has taken over from 127.0.0.1:7000.\n' })
+    expect(await lab.shell('WAIT_SECONDS=0 ./restart.sh', env)).toMatchObject({ code: 1, stdout: expect.not.stringContaining('Restarting') as string, stderr: 'Gave up waiting until 127.0.0.1:7003 is ready.\n' })
+    if (!IS_THOROUGH) expect(await lab.shell('./stop.sh', { REDIS_PASSWORD: 'wrong' })).toMatchObject({ code: 1, stderr: '127.0.0.1:7000 does not accept this password.\n' })
+    await lab.follow('Stop', env)
+    await lab.follow('Start', env)
+    expect(await application.countKeys()).toBe(1000)
+    lab.expectNoPasswordInArguments()
+  })
+
+  it.each(KINDS.systemd)('as units on three machines keeps its keys through a rolling restart and the reboot of a machine, on %s', SLOW, async (kind) => {
+    const lab = new ExportLab(kind)
+    onTestFinished(() => lab.close())
+    await lab.exportSandbox('systemd', IS_THOROUGH, '--announce', HOSTS.join())
+    const [makeSecrets, start, create] = lab.steps('Start')
+    expectSuccess(await lab.shell(makeSecrets!, { REDIS_PASSWORD: PASSWORD }))
+    const machines = paperMachines(lab, HOSTS)
+    for (const machine of machines) expectSuccess(await machine.shell(start!))
+    expectSuccess(await machines[0]!.shell(create!))
+    const application = new Application(lab, 'host', () => `${HOSTS[0]}:7000`)
+    await application.fill()
+
+    await application.expectUndisturbedBy(async () => {
+      for (const machine of machines) expectSuccess(await machine.shell(lab.steps('Restart')[0]!))
+      expectSuccess(await machines[1]!.shell(lab.steps('Stop')[0]!))
+      expectSuccess(await machines[1]!.shell(`${start}sudo /etc/redis-cluster/wait-ready.sh`))
+    })
+    expect(expectSuccess(await machines[2]!.shell(`${lab.steps('Connect')[0]!.trim()} get key:1`))).toBe('key:1\n')
+    lab.expectNoPasswordInArguments()
+  })
+})
