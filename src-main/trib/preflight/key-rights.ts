@@ -46,11 +46,19 @@ export async function refuseWithoutRestore(source: TribNode, target: TribNode, s
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
 export async function refuseWithoutMigrate(source: TribNode, target: TribNode, slots: readonly number[]): Promise<string | undefined> {
-  const reply = await source.send(migrateCommand({ target: target.address, keys: [], timeoutMs: 1 }))
+  const withoutKeys = migrateCommand({ target: target.address, keys: [], timeoutMs: 1 })
+  if (await passesDryRun(source, withoutKeys)) return undefined
+  const reply = await source.send(withoutKeys)
   if (reply.type !== 'error' || !/^NOPERM .*'migrate'|unknown command/i.test(reply.message)) return undefined
   const lack = `This user may not run MIGRATE at ${source.name}, or it was renamed.`
   if ((await canCopySlots(source)) || (await countKeys(source, slots)).every((count) => count === 0)) return `${lack} The move and its rollback may stop with slots open, and then need a user who may run it.`
   throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, '      Give a user who may (+migrate).'])
+}
+
+/** Unlike the command itself, this is no write, and doesn't wait while writes are paused. @returns false also if the node won't say */
+async function passesDryRun(node: TribNode, command: readonly Bytes[]): Promise<boolean> {
+  const user = await node.send(['ACL', 'WHOAMI'])
+  return user.type === 'bulk' && (await node.send(['ACL', 'DRYRUN', user.bytes, ...command])).type === 'simple'
 }
 
 function lackOfRight(command: string, target: TribNode): TribRefusal {
