@@ -5,16 +5,19 @@ import { readTlsSettings } from '../explorer/connect/tls-files.ts'
 import { storyOf } from '../explorer/hop-story.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import type { UnnumberedTrace } from '../explorer/trace-log.ts'
+import { LEAST_CLIENT_MEMORY_MB, MEMORY_MB } from '../proxy/client/memory-budget.ts'
 import type { ProxyLogin } from '../proxy/gate.ts'
 import { type ListenTls, ProxyRefusal } from '../proxy/listener.ts'
 import { ClusterProxy } from '../proxy/proxy.ts'
 import { reportLines } from '../proxy/report/report-text.ts'
 import { quietProgram, runProgram } from './arguments.ts'
 import { addressOperand, type ClusterOptions, clusterTarget, withClusterOptions } from './cluster-target.ts'
+import { earlyCollection } from './early-collection.ts'
 import type { CliIo } from './io.ts'
 import { tellFailure } from './target-options.ts'
 import { untilSignalled } from './until-signalled.ts'
 import { wholeNumber } from './whole-number.ts'
+import { keepYoungGenerationSmall } from './young-generation.ts'
 
 interface Options extends ClusterOptions {
   readonly port: number
@@ -27,6 +30,8 @@ interface Options extends ClusterOptions {
   readonly listenCert?: string
   readonly listenKey?: string
   readonly listenCacert?: string
+  readonly maxMemoryMb: number
+  readonly maxClientMemoryMb?: number
   readonly trace?: boolean
   readonly traceAll?: boolean
 }
@@ -42,6 +47,8 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
     .option('--trace', 'print the hops of each command that was redirected or failed')
     .option('--trace-all', 'print the hops of every command')
     .option('--json', 'print JSON lines')
+    .option('--max-memory-mb <mb>', 'for all clients together; over it, the largest is disconnected', wholeNumber(MEMORY_MB.least, MEMORY_MB.most), MEMORY_MB.usual)
+    .option('--max-client-memory-mb <mb>', 'for one client (default: half of that); a value needs three times its size', wholeNumber(LEAST_CLIENT_MEMORY_MB, MEMORY_MB.most))
     .option('--bind <host>', 'the address to listen on', '127.0.0.1')
     .option('--announce <host>', 'the host that recorded clients are told, if not the one they connected to')
     .option('--lend-login', 'let applications act as the proxy\'s user, instead of logging in to the cluster themselves')
@@ -59,10 +66,15 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
 async function serve(program: Command, seed: NodeAddress | undefined, options: Options, io: CliIo): Promise<number> {
   const place = { host: options.bind, port: options.port, tls: listenTls(program, options) }
   const login = loginOf(program, options, io)
+  const { maxMemoryMb, maxClientMemoryMb } = options
+  if ((maxClientMemoryMb ?? 0) > maxMemoryMb) return program.error(`error: --max-client-memory-mb is more than the ${maxMemoryMb} of --max-memory-mb`)
+  const onDisconnected = (client: string, reason: string): void => void io.stderr.write(`Disconnected ${client}: ${reason}.\n`)
   const target = clusterTarget(program, seed, options, io)
+  keepYoungGenerationSmall()
+  const onMemoryPressure = earlyCollection((maxMemoryMb * 1024 ** 2) / 10)
   const { signalled, cancel } = untilSignalled()
   try {
-    const proxy = await ClusterProxy.start({ ...target, place, login, mode: options.single === true ? 'single' : 'recording', announcedHost: options.announce, onTrace: tracePrinter(options, io) })
+    const proxy = await ClusterProxy.start({ ...target, place, login, maxMemoryMb, maxClientMemoryMb, onMemoryPressure, onDisconnected, mode: options.single === true ? 'single' : 'recording', announcedHost: options.announce, onTrace: tracePrinter(options, io) })
     io.stdout.write(options.json === true ? `${JSON.stringify({ host: place.host, port: proxy.port, nodePorts: proxy.nodePorts })}\n` : readyText(proxy, options))
     await signalled
     proxy.close()

@@ -31,6 +31,10 @@ export function factsOf(name: string, args: readonly Bytes[], table: CommandTabl
   return { name, args, keys, slot: slotOfKeys(keys), hasKeys, isRead: flags.has('readonly'), mayBlock: flags.has('blocking') || BLOCKING.has(name) }
 }
 
+export function isScript(name: string): boolean {
+  return /^(eval|evalsha|fcall)(_ro)?$/.test(name)
+}
+
 function countedKeys(name: string, args: readonly Bytes[]): Bytes[] | undefined {
   const at = COUNTS_KEYS_AT.get(name)
   return at === undefined ? undefined : args.slice(at + 1, at + 1 + Math.max(0, Number(args[at]) || 0))

@@ -13,6 +13,10 @@ export class Fifo<T> {
     return this.#items[this.#at]
   }
 
+  *[Symbol.iterator](): Generator<T> {
+    for (let at = this.#at; at < this.#items.length; at++) yield this.#items[at]!
+  }
+
   push(item: T): void {
     this.#items.push(item)
   }

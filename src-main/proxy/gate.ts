@@ -2,7 +2,8 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Bytes } from '../engine/bytes.ts'
 import { AUTHENTICATED_LIMITS, UNAUTHENTICATED_LIMITS } from '../engine/resp/request-decoder.ts'
 import { bytesFromText } from '../engine/text.ts'
-import type { ClientPort, Session } from './client-port.ts'
+import type { ClientPort } from './client/client-port.ts'
+import type { Session } from './client/session.ts'
 import { helloOption } from './greeting.ts'
 import { errorReply, OK } from './replies.ts'
 
@@ -31,6 +32,22 @@ export class Gate implements Session {
 
   get isBlocked(): boolean {
     return this.#session.isBlocked
+  }
+
+  get heldBytes(): number {
+    return this.#session.heldBytes
+  }
+
+  get queued(): Session['queued'] {
+    return this.#session.queued
+  }
+
+  checkLogin(): Promise<Bytes | undefined> {
+    return Promise.resolve(this.#isOpen ? undefined : NOAUTH)
+  }
+
+  endInput(): void {
+    this.#session.endInput()
   }
 
   take(name: string, args: readonly Bytes[]): boolean {

@@ -2,7 +2,7 @@ import type { Bytes } from '../engine/bytes.ts'
 import { requestBytes } from '../engine/resp/request-bytes.ts'
 import type { Protocol } from './replies.ts'
 
-/** What a connection has told its node that changes the replies to later commands. Connections with the same greeting can share a link. */
+/** What a connection has told its node that changes the replies to later commands. Each new link of the connection begins with it. */
 export interface Greeting {
   /** The whole AUTH command. */
   readonly auth: readonly Bytes[] | undefined
@@ -18,6 +18,10 @@ export function firstGreeting(auth: readonly Bytes[] | undefined): Greeting {
 
 export function commandsOf({ auth, protocol, db, readsFromReplicas }: Greeting): (readonly Bytes[])[] {
   return [...(auth ? [auth] : []), ...(protocol === 3 ? [['HELLO', '3']] : []), ...(db === '0' ? [] : [['SELECT', db]]), ...(readsFromReplicas ? [['READONLY']] : [])]
+}
+
+export function userOf({ auth }: Greeting): Bytes {
+  return auth?.length === 3 ? auth[1]! : 'default'
 }
 
 /** The same text for equal greetings. It contains the password. */

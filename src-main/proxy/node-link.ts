@@ -17,6 +17,7 @@ const CONNECT_TIMEOUT_MS = 5000
 const SILENCE_MS = 2000
 /** More is written at once, without a wait for the end of the turn. */
 const MOST_GATHERED_BYTES = 256 * 1024
+const LINK_BYTES = 4096
 
 /** Whoever waits for the reply to a command. Exactly one of the two is called. */
 export interface Waiter {
@@ -35,6 +36,18 @@ export class GreetingRefused extends ConnectFailure {
   }
 }
 
+/** Whether another attempt may succeed, at this node or its successor. */
+export function isOutOfReach({ reason }: ConnectFailure): boolean {
+  return reason === 'unreachable' || reason === 'timeout' || reason === 'lost' || reason === 'tunnel'
+}
+
+/** The proxy itself has closed the link. */
+export class LinkClosed extends ConnectFailure {
+  constructor(address: NodeAddress) {
+    super('lost', address, 'Connection closed')
+  }
+}
+
 /**
  * A connection to one node that carries commands and replies as bytes. It can be used at once: commands wait until it is open and the node
  * has accepted the greeting. All commands of one turn of the event loop go out in one write. A link that is lost stays closed.
@@ -45,24 +58,46 @@ export class NodeLink {
   takesPush: ((reply: Bytes) => boolean) | undefined
   /** Resolves when the link is open, or with the reason why it won't be. */
   readonly opened: Promise<ConnectFailure | undefined>
-  readonly #cutter = new ReplyCutter()
   readonly #waiters = new Fifo<Waiter>()
   readonly #greeters: ((reply: Bytes) => void)[] = []
   readonly #closeListeners = new Set<(failure: ConnectFailure) => void>()
   /** What was sent before the link was open, in parts: all of it may be more than one string holds. */
   readonly #early: Bytes[] = []
+  readonly #onTraffic: () => void
+  #cutter = new ReplyCutter()
   #stream: NodeStream | undefined
   #isOpen = false
+  #isPaused = false
+  #isEnding = false
   #output: Bytes = ''
   #failure: ConnectFailure | undefined
 
-  constructor(address: NodeAddress, path: NetworkPath, greeting: Greeting) {
+  /** @param onTraffic it has received something, or has room again */
+  constructor(address: NodeAddress, path: NetworkPath, greeting: Greeting, onTraffic: () => void) {
     this.address = address
+    this.#onTraffic = onTraffic
     this.opened = this.#open(path, greeting).catch((error: unknown) => this.close(failureOfError(error, address))).then(() => this.#failure)
   }
 
   get isClosed(): boolean {
     return this.#failure !== undefined
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen
+  }
+
+  /** Whether further commands can be sent. */
+  get isUsable(): boolean {
+    return !this.isClosed && !this.#isEnding
+  }
+
+  get unsentBytes(): number {
+    return this.#output.length + (this.#stream?.writableLength ?? 0)
+  }
+
+  get heldBytes(): number {
+    return LINK_BYTES + this.#cutter.heldBytes + (this.#waiters.size === 0 ? this.unsentBytes : 0)
   }
 
   /** @param waiter undefined for a command whose replies `takesPush` takes */
@@ -85,12 +120,19 @@ export class NodeLink {
     return () => this.#closeListeners.delete(listener)
   }
 
-  /** Closes once the node has read what was sent. */
+  /** Ends the node's input. It answers what it can without blocking, and then closes. */
   end(): void {
-    if (!this.#isOpen || this.isClosed) return this.close()
+    if (!this.isUsable) return
+    this.#isEnding = true
     this.#flush()
-    this.#stream!.end()
-    setTimeout(() => this.close(), SILENCE_MS).unref()
+    if (this.#isOpen) this.#stream!.end()
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.#isPaused = isPaused
+    if (!this.#isOpen) return
+    if (isPaused) this.#stream!.pause()
+    else this.#stream!.resume()
   }
 
   /** For a node that the cluster has given up. One that has only lost its slots still answers, and its link stays. */
@@ -102,10 +144,13 @@ export class NodeLink {
     if (waiter !== undefined) setTimeout(check, SILENCE_MS).unref()
   }
 
-  close(failure = new ConnectFailure('lost', this.address, 'Connection closed')): void {
+  close(failure: ConnectFailure = new LinkClosed(this.address)): void {
     if (this.#failure !== undefined) return
     this.#failure = failure
     this.#stream?.destroy()
+    this.#cutter = new ReplyCutter()
+    this.#early.length = 0
+    this.#output = ''
     for (const listener of this.#closeListeners) listener(failure)
     for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) waiter.onLost(failure, this.#isOpen)
   }
@@ -124,8 +169,11 @@ export class NodeLink {
     await checkIdentity(address, path.expectedIdAt(address), async (args) => decoded(await this.#greet(args))).catch((error: unknown) => {
       if (!(error instanceof ConnectFailure) || (error.reason !== 'no-auth' && error.reason !== 'no-permission')) throw error
     })
+    if (this.isClosed) return
     this.#isOpen = true
+    this.setPaused(this.#isPaused)
     for (const part of this.#early.splice(0)) stream.write(part, 'latin1')
+    if (this.#isEnding) stream.end()
   }
 
   #listenTo(stream: NodeStream): void {
@@ -133,6 +181,7 @@ export class NodeLink {
     if (stream instanceof Socket) noteOwnSocket(stream)
     stream.setKeepAlive(true, CONNECT_TIMEOUT_MS)
     stream.on('data', (chunk: Buffer) => this.#receive(chunk))
+    stream.on('drain', this.#onTraffic)
     stream.on('error', (error) => this.close(failureOfError(error, this.address)))
     stream.on('close', () => this.close(new ConnectFailure('lost', this.address, 'Server closed the connection')))
     if (stream.destroyed) throw stream.errored ?? new ConnectFailure('lost', this.address, 'Server closed the connection')
@@ -161,6 +210,7 @@ export class NodeLink {
     } catch (error) {
       this.close(failureOfError(error, this.address))
     }
+    this.#onTraffic()
   }
 
   readonly #deliver = (reply: Bytes): void => {

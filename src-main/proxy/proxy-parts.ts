@@ -1,16 +1,18 @@
 import type { Bytes } from '../engine/bytes.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import type { Greeting } from './greeting.ts'
-import type { LinkPool } from './link-pool.ts'
 import type { Recorder } from './report/recorder.ts'
+import type { KnownScripts } from './single/known-scripts.ts'
+import type { LongCursors } from './single/long-cursors.ts'
 import type { SlotMap } from './slot-map.ts'
 
 /** What all sessions of a proxy share. */
 export interface ProxyParts {
   readonly path: NetworkPath
   readonly map: SlotMap
-  readonly pool: LinkPool
   readonly recorder: Recorder
+  readonly scripts: KnownScripts
+  readonly cursors: LongCursors
   /** What every connection begins with. It has the proxy's login if that is lent. */
   readonly greeting: Greeting
   /** The error reply for a command that a read-only connection must not send; undefined if it may. */

@@ -1,33 +1,37 @@
 import type { Socket } from 'node:net'
 import type { Bytes } from '../engine/bytes.ts'
 import { bytesFromText } from '../engine/text.ts'
-import { isLoopback } from '../explorer/address.ts'
+import { formatAddress, isLoopback } from '../explorer/address.ts'
 import { refusalOf } from '../explorer/connect/command-effect.ts'
 import { authCommand } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
-import { ClientPort, type Session } from './client-port.ts'
+import { ClientPort } from './client/client-port.ts'
+import { ClosingClients } from './client/closing-clients.ts'
+import { MemoryBudget, type MemoryLimits } from './client/memory-budget.ts'
+import type { Session } from './client/session.ts'
 import { Gate, type ProxyLogin } from './gate.ts'
 import { firstGreeting } from './greeting.ts'
-import { LinkPool } from './link-pool.ts'
 import { listen, type Listener, type ListenPlace, ProxyRefusal } from './listener.ts'
-import { NodeLink } from './node-link.ts'
 import type { ProxyParts } from './proxy-parts.ts'
 import { NodePorts } from './recording/node-ports.ts'
 import { RecordingSession } from './recording/recording-session.ts'
 import { ReplyEditor } from './recording/reply-editor.ts'
-import { errorReply, failureReply } from './replies.ts'
+import { errorReply } from './replies.ts'
 import { Recorder, type RecorderOptions, type Visitor } from './report/recorder.ts'
 import { KnownScripts } from './single/known-scripts.ts'
+import { LongCursors } from './single/long-cursors.ts'
 import { SingleSession } from './single/single-session.ts'
 import { type ClusterAccess, SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
 
-export interface ProxyOptions extends ClusterAccess, RecorderOptions {
+export interface ProxyOptions extends ClusterAccess, RecorderOptions, MemoryLimits {
   readonly place: ListenPlace
   readonly login: ProxyLogin
   /** The host that recorded applications are told. By default it is the address that each has connected to. */
   readonly announcedHost?: string | undefined
+  /** The proxy has disconnected the client at this address. */
+  readonly onDisconnected?: ((client: string, reason: string) => void) | undefined
 }
 
 /** Lets applications reach a cluster through one local port. docs/proxy.md says what they can expect of it. */
@@ -35,7 +39,8 @@ export class ClusterProxy {
   readonly recorder: Recorder
   readonly #options: ProxyOptions
   readonly #parts: ProxyParts
-  readonly #scripts = new KnownScripts()
+  readonly #budget: MemoryBudget
+  readonly #closing: ClosingClients
   readonly #clients = new Set<ClientPort>()
   readonly #timer: NodeJS.Timeout
   readonly #unlisten: (() => void) | undefined
@@ -44,18 +49,20 @@ export class ClusterProxy {
 
   private constructor(options: ProxyOptions, map: SlotMap) {
     const { path, login, credentials } = options
-    const pool = new LinkPool(path)
     const refusalReply = (args: readonly Bytes[]): Bytes | undefined => {
       const refusal = path.guard?.isOn === true ? refusalOf(args, map.commands) : undefined
       return refusal === undefined ? undefined : errorReply(`READONLY ${bytesFromText(refusal)}`)
     }
     this.#options = options
     this.recorder = new Recorder(map, options)
-    this.#parts = { path, map, pool, recorder: this.recorder, greeting: firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined), refusalOf: refusalReply }
+    this.#budget = new MemoryBudget(options)
+    this.#closing = new ClosingClients(map)
+    const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined)
+    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), refusalOf: refusalReply }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
     this.#unlisten = path.guard?.onTurnedOn(() => this.#dropClients())
-    map.onRead((gone) => gone.forEach((node) => pool.closeIfSilent(node)))
+    map.onFailover = (from, to) => this.recorder.outages.noteFailover(from, to, performance.now())
   }
 
   /** @throws ConnectFailure, ProxyRefusal */
@@ -87,7 +94,6 @@ export class ClusterProxy {
     this.#listener?.close()
     this.#nodePorts?.close()
     this.#dropClients()
-    this.#parts.pool.close()
     this.#parts.map.close()
     this.recorder.sweep(Infinity)
   }
@@ -102,36 +108,26 @@ export class ClusterProxy {
 
   /** @param node undefined at the proxy's own port */
   #accept(socket: Socket, node: NodeAddress | undefined): void {
-    const host = this.#options.announcedHost ?? socket.localAddress?.replace(/^::ffff:/, '') ?? this.#options.place.host
-    const port = new ClientPort(socket)
+    const { login, announcedHost, place, onDisconnected } = this.#options
+    const host = announcedHost ?? socket.localAddress?.replace(/^::ffff:/, '') ?? place.host
+    const client = formatAddress({ host: socket.remoteAddress ?? '?', port: socket.remotePort ?? 0 })
     const visitor = this.recorder.opened(performance.now())
-    this.#clients.add(port)
-    port.socket.on('close', () => {
-      this.#clients.delete(port)
-      this.recorder.closed(visitor, performance.now())
-    })
-    if (this.#options.mode === 'single') this.#serve(port, new SingleSession(this.#parts, port, visitor, this.#scripts))
-    else void this.#record(port, visitor, node === undefined ? this.#parts.map.entrances : [node], host)
-  }
-
-  async #record(port: ClientPort, visitor: Visitor, nodes: readonly NodeAddress[], host: string): Promise<void> {
-    const { path, greeting, map } = this.#parts
-    for (const node of nodes) {
-      const link = new NodeLink(node, path, greeting)
-      const failure = await link.opened
-      if (failure === undefined) {
-        const editor = new ReplyEditor({ map, ports: this.#nodePorts!, port, host, isTls: this.#options.place.tls !== undefined, isClusterTls: path.speaksTls })
-        return this.#serve(port, new RecordingSession(this.#parts, port, visitor, link, editor))
-      }
-      // To a node that is down, clients expect no connection rather than an error.
-      if (node === nodes.at(-1) && !['unreachable', 'timeout', 'lost'].includes(failure.reason)) port.push(failureReply(failure))
+    const tell = (reason: string): void => {
+      this.recorder.disconnected(visitor, reason)
+      onDisconnected?.(client, reason)
     }
-    port.close()
+    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onFinished: () => this.#clients.delete(port) })
+    this.#clients.add(port)
+    port.socket.on('close', () => this.recorder.closed(visitor, performance.now()))
+    const session = this.#sessionFor(port, visitor, node, host)
+    port.serve(login.kind === 'lent' ? new Gate(login, port, session) : session)
   }
 
-  #serve(port: ClientPort, session: Session): void {
-    const { login } = this.#options
-    port.serve(login.kind === 'lent' ? new Gate(login, port, session) : session)
+  #sessionFor(port: ClientPort, visitor: Visitor, node: NodeAddress | undefined, host: string): Session {
+    if (this.#options.mode === 'single') return new SingleSession(this.#parts, port, visitor)
+    const { path, map } = this.#parts
+    const editor = new ReplyEditor({ map, ports: this.#nodePorts!, port, host, isTls: this.#options.place.tls !== undefined, isClusterTls: path.speaksTls })
+    return new RecordingSession(this.#parts, port, visitor, node === undefined ? map.entrances : [node], editor)
   }
 
   #dropClients(): void {

@@ -13,6 +13,10 @@ export function isError(reply: Bytes): boolean {
   return reply[0] === '-'
 }
 
+export function isNoAuth(reply: Bytes): boolean {
+  return reply.startsWith('-NOAUTH')
+}
+
 /** The text of an error reply, without its `-` and its line end. */
 export function messageOf(error: Bytes): Bytes {
   return error.slice(1, -2)

@@ -19,6 +19,10 @@ export class ReplyCutter {
   #missingValues = 1
   #missingBytes = 0
 
+  get heldBytes(): number {
+    return this.#head.length + this.#line.length
+  }
+
   /** Passes each reply that `chunk` completes to `onReply`. @throws ReplyProtocolError if the stream is not RESP */
   push(chunk: Bytes, onReply: (reply: Bytes) => void): void {
     const text = this.#line + chunk

@@ -1,6 +1,7 @@
 import { SLOT_COUNT } from '../engine/key-slot.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../engine/resp/reply-value.ts'
 import { formatAddress } from '../explorer/address.ts'
+import { parseClusterNodes } from '../explorer/cluster-nodes-text.ts'
 import { CommandTable } from '../explorer/command-table.ts'
 import { ConnectFailure, failureOfReply } from '../explorer/connect-failure.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
@@ -16,6 +17,9 @@ const LEAST_PAUSE_MS = 100
 const REFRESH_EVERY_MS = 2000
 /** A hostile server could name addresses without end. */
 const MOST_NODES = 4000
+const SEARCH_EVERY_MS = 1000
+/** How many nodes are asked at once whether they see a working cluster. */
+const SEARCHED_NODES = 5
 
 export interface ClusterAccess {
   readonly seed: NodeAddress
@@ -30,13 +34,21 @@ export class SlotMap {
   primaries: readonly NodeAddress[] = []
   /** Goes up whenever a slot gets another owner. */
   version = 0
+  /** A primary has lost all its slots to a node that had none. */
+  onFailover: ((from: NodeAddress, to: NodeAddress) => void) | undefined
   readonly #access: ClusterAccess
   readonly #cache = new SlotCache()
   readonly #owners = new Array<NodeAddress | undefined>(SLOT_COUNT).fill(undefined)
   readonly #nodes = new Map<string, NodeAddress>()
   readonly #listeners = new Set<(gone: readonly NodeAddress[]) => void>()
   #listed: ReadonlySet<NodeAddress> = new Set()
+  /** The owners in the last table, without what was learnt since. */
+  #readOwners: readonly (NodeAddress | undefined)[] = []
   #home: NodeAddress | undefined
+  /** Takes the place of `#connection` at the next reading. */
+  #betterConnection: NodeConnection | undefined
+  #searchedAtMs = -Infinity
+  #searchCount = 0
   #connection: NodeConnection | undefined
   #reading: Promise<unknown> = Promise.resolve()
   #nextReading: Promise<void> | undefined
@@ -89,6 +101,22 @@ export class SlotMap {
     return this.#nodes.get(key)!
   }
 
+  knownNode(address: NodeAddress): NodeAddress | undefined {
+    return this.#nodes.get(formatAddress(address))
+  }
+
+  /**
+   * Those of the addresses that belong to the cluster. The table lacks a primary that is getting its first slot, so a node is asked.
+   * @param askedHost what stands for a host that a redirect has left out
+   */
+  async membersAmong(addresses: readonly NodeAddress[], askedHost: string): Promise<NodeAddress[]> {
+    if (addresses.some((address) => this.knownNode(address) === undefined)) await this.refresh()
+    const isKnown = (address: NodeAddress): boolean => this.knownNode(address) !== undefined
+    const reply = addresses.every(isKnown) ? undefined : await this.#connection?.send(['CLUSTER', 'NODES']).catch(noReply)
+    const lines = parseClusterNodes(replyBytes(reply) ?? '')
+    return addresses.filter((stated) => isKnown(stated) || lines.some(({ address, hostname }) => address.port === stated.port && [address.host, hostname, askedHost].includes(stated.host)))
+  }
+
   nodeWithId(nodeId: string): NodeAddress | undefined {
     return [...this.#listed].find((node) => this.#cache.nodeIdAt(node) === nodeId)
   }
@@ -120,6 +148,14 @@ export class SlotMap {
     return this.#nextReading
   }
 
+  /** For a command that no node serves. The table may come from a node that is cut off from the others, so one is sought that is not. */
+  searchBetterSource(): void {
+    if (performance.now() - this.#searchedAtMs < SEARCH_EVERY_MS) return
+    this.#searchedAtMs = performance.now()
+    const others = this.entrances.slice(1).filter((node) => !this.#access.path.isForeign(node))
+    for (let count = 0; count < Math.min(SEARCHED_NODES, others.length); count++) void this.#offerSource(others[this.#searchCount++ % others.length]!)
+  }
+
   /** Calls `listener` after each reading, with the nodes that have failed or left. @returns a function that removes the listener */
   onRead(listener: (gone: readonly NodeAddress[]) => void): () => void {
     this.#listeners.add(listener)
@@ -130,9 +166,29 @@ export class SlotMap {
     this.#isClosed = true
     clearInterval(this.#timer)
     this.#connection?.close()
+    this.#betterConnection?.close()
+  }
+
+  async #offerSource(node: NodeAddress): Promise<void> {
+    const connection = await this.#open(node).catch(noReply)
+    const reply = await connection?.send(['CLUSTER', 'INFO']).catch(noReply)
+    // Where CLUSTER INFO is forbidden, any other node is worth a try.
+    const isBetter = reply !== undefined && !replyBytes(reply)?.includes('cluster_state:fail')
+    if (isBetter && this.#betterConnection === undefined && !this.#isClosed) this.#betterConnection = connection
+    else connection?.close()
+  }
+
+  #open(address: NodeAddress): Promise<NodeConnection> {
+    const { path, credentials } = this.#access
+    return NodeConnection.open({ address, path, credentials, connectTimeoutMs: ASK_TIMEOUT_MS, commandTimeoutMs: ASK_TIMEOUT_MS })
   }
 
   async #readFromAny(): Promise<void> {
+    if (this.#betterConnection !== undefined) {
+      this.#connection?.close()
+      this.#connection = this.#betterConnection
+      this.#betterConnection = undefined
+    }
     for (const node of this.entrances) {
       if (this.#isClosed) return
       if (this.#access.path.isForeign(node)) continue
@@ -145,9 +201,8 @@ export class SlotMap {
   }
 
   async #readFrom(node: NodeAddress): Promise<void> {
-    const { path, credentials } = this.#access
     this.#readAtMs = performance.now()
-    if (this.#connection?.isOpen !== true) this.#connection = await NodeConnection.open({ address: node, path, credentials, connectTimeoutMs: ASK_TIMEOUT_MS, commandTimeoutMs: ASK_TIMEOUT_MS })
+    if (this.#connection?.isOpen !== true) this.#connection = await this.#open(node)
     if (this.#isClosed) return this.#connection.close()
     const table = await this.#ask(['CLUSTER', 'SLOTS'])
     // A node that was taken out of the cluster knows no slots.
@@ -174,9 +229,23 @@ export class SlotMap {
     if (hasChanged) this.version++
     const listed = new Set(nodes.values())
     const gone = [...this.#listed].filter((node) => !listed.has(node))
+    const primariesBefore = this.primaries
     this.#listed = listed
     this.primaries = [...new Set(this.#owners)].filter((node) => node !== undefined).sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
     if (this.#home === undefined || !this.primaries.includes(this.#home)) this.#home = this.primaries[0]
+    this.#tellFailovers(primariesBefore)
     for (const listener of [...this.#listeners]) listener(gone)
   }
+
+  #tellFailovers(primariesBefore: readonly NodeAddress[]): void {
+    for (const from of primariesBefore.filter((node) => !this.primaries.includes(node))) {
+      const to = this.#owners[this.#readOwners.indexOf(from)]
+      if (to !== undefined && !primariesBefore.includes(to)) this.onFailover?.(from, to)
+    }
+    this.#readOwners = [...this.#owners]
+  }
+}
+
+function noReply(error: unknown): undefined {
+  if (!(error instanceof ConnectFailure)) throw error
 }

@@ -65,11 +65,11 @@ export class Proxies {
     return kept
   }
 
-  async #open({ connectionId, mode, port, lendsLogin, password, tls }: Start): Promise<ClusterProxy> {
+  async #open({ connectionId, mode, port, lendsLogin, password, tls, maxMemoryMb }: Start): Promise<ClusterProxy> {
     const { access: { seed, credentials, path }, watch, traceLog } = this.#connections.get(connectionId)
     const place = { host: '127.0.0.1', port, tls: tls && readable(() => readTlsSettings(tls) as ListenTls) }
     const login = lendsLogin ? ({ kind: 'lent', password } as const) : ({ kind: 'own' } as const)
-    return refusing(ClusterProxy.start({ seed, credentials, path: path!, mode, place, login, directory: watch, onTrace: (trace) => traceLog.record(trace) }))
+    return refusing(ClusterProxy.start({ seed, credentials, path: path!, mode, place, login, maxMemoryMb, directory: watch, onTrace: (trace) => traceLog.record(trace) }))
   }
 }
 

@@ -12,7 +12,11 @@ const FINDINGS: Readonly<Record<ProxyFindingCode, readonly [seen: string, advice
   'replica-moved': ['副本把命令转给了主节点', '故障转移刚结束时这是正常的。其他时候，说明客户端把写命令发给了副本，或者读取前没有发送 READONLY。'],
   'churn': ['连接在一秒之内就被关闭', '每个新连接都要握手、登录，往往还要读取整张槽表。请只创建一次客户端，并用于所有请求。'],
   'replica-reads': ['读命令由副本回答', '副本可能还没有最新的写入，包括应用自己的写入。如果这很重要，请从主节点读取。'],
-  'hot-slot': ['命令集中在同一个槽', '一个槽只由一个节点负责，增加节点没有帮助。请把这个键或哈希标签拆成多个，或在应用中缓存它。'],
+  'hot-slot': ['命令集中在同一个槽', '一个槽只由一个节点负责，增加节点没有帮助。如果这个键以读为主，请在应用中缓存它。计数器或队列可以拆成多个键。'],
+  'hot-tag': ['命令集中在带有同一个哈希标签的键', '队列、脚本和事务要求它们的键在同一个槽，所以请保留这个标签。它只由一个节点负责：如果该节点过于繁忙，请给每个队列或客户各用一个标签。'],
+  'crossslot-script': ['脚本因键分属多个槽而被拒绝', '脚本只在一个节点上运行，所以它的所有键都需要相同的哈希标签。如果脚本来自队列或锁的库，请在它的前缀中加上标签，如 {bull}。'],
+  'crossslot-transaction': ['事务因键分属多个槽而被拒绝', '请给这些键加上相同的哈希标签，或在框架的前缀中加上标签。如果这些命令不必一步完成，请用不带 MULTI 的管道发送。'],
+  'disconnected': ['代理断开了客户端', '示例是最近一次的原因。如果是内存问题，请让客户端及时读取回复并减少一次发送的数据，或者给代理更多内存。'],
 }
 
 export const proxyZh: Wording<typeof proxyEn> = {
@@ -26,6 +30,7 @@ export const proxyZh: Wording<typeof proxyEn> = {
       single: { name: '单一入口', hint: '用于不支持集群的客户端。集群看起来像一台服务器。' },
     },
     port: '本机端口',
+    memory: '所有客户端可用的内存（单个客户端可用一半）',
     start: '启动',
     stop: '停止代理',
     stopLead: (count) => `应用的 ${count} 个连接将被关闭。报告会保留。`,
@@ -51,6 +56,11 @@ export const proxyZh: Wording<typeof proxyEn> = {
       setting: (library) => `在 ${library} 中：`,
       waiting: '正在等待第一条命令。',
       nothing: '没有发现问题。',
+      notSeen: '客户端自己拒绝的命令，或发送之前就放弃的命令，代理看不到。',
+      failover: (from, to, length) => `从 ${from} 故障转移到 ${to}${length === undefined ? '' : `，此前 ${length} 没有回复`}`,
+      unreachable: (node, length, isOver) => `${node} 有 ${length} 无法访问${isOver ? '' : '，目前仍然如此'}`,
+      closed: (count) => `代理因此关闭了 ${count} 个连接。`,
+      follows: '这段时间前后的错误、重定向和新连接都由此引起，不是应用的问题。',
       hotSlots: '最繁忙的槽，各附其中一个键',
     },
   },

@@ -1,22 +1,23 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { ClientPort, Session, Turn } from '../client-port.ts'
-import { type CommandFacts, factsOf } from '../command-facts.ts'
-import { type Greeting, greetingAfter, keyOf } from '../greeting.ts'
-import type { NodeLink, Waiter } from '../node-link.ts'
+import type { Turn } from '../client/client-output.ts'
+import type { ClientPort } from '../client/client-port.ts'
+import type { Session } from '../client/session.ts'
+import { type CommandFacts, factsOf, isScript } from '../command-facts.ts'
+import { greetingAfter } from '../greeting.ts'
+import { isOutOfReach, LinkClosed, type NodeLink, type Waiter } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
-import { errorReply, isError } from '../replies.ts'
+import { errorReply, failureReply, isError, isNoAuth, type Protocol } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
-import { LinkChoice } from './link-choice.ts'
-import type { ReplyEditor } from './reply-editor.ts'
+import type { Edit, ReplyEditor } from './reply-editor.ts'
 import { asksForAddresses, rewrittenRedirect, rewrittenTable } from './rewritten-addresses.ts'
-import { isWait, waitInSteps } from './shared-wait.ts'
 
 /** After these, replies no longer come one for each command. */
 const STREAMING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'unsubscribe', 'punsubscribe', 'sunsubscribe', 'monitor'])
 /** They would end the proxy's reading of replies: a snapshot is not RESP. */
 const REPLICATING: ReadonlySet<string> = new Set(['sync', 'psync'])
+const MOST_UNSENT_BYTES = 1024 ** 2
 const EXECABORT = errorReply('EXECABORT Transaction discarded because of previous errors.')
 
 /** A command on its way to the node. */
@@ -48,54 +49,51 @@ class Sent implements Attempt, Waiter {
   }
 }
 
-/** One connection of a client that knows clusters, to one node. Passes everything on, rewrites addresses, and records each hop. */
+/** One connection of a client that knows clusters, with one link to one node. Passes everything on, rewrites addresses, and records each hop. */
 export class RecordingSession implements Session {
+  /** The node keeps a transaction's commands. */
+  readonly heldBytes = 0
+  readonly queued = []
   readonly #parts: ProxyParts
   readonly #port: ClientPort
   readonly #visitor: Visitor
   readonly #editor: ReplyEditor
-  readonly #links: LinkChoice
-  #greeting: Greeting
-  #lastLink: NodeLink
+  readonly #opened: Promise<void>
+  /** undefined until it is open. */
+  #link: NodeLink | undefined
+  #protocol: Protocol = 2
   #blockedCount = 0
   #isAsking = false
+  #isQuitting = false
   #transaction: 'none' | 'open' | 'spoilt' = 'none'
   /** Set once replies can't be matched with commands any more: how many tables were asked for and have not come. */
   #streamedTables: number | undefined
-  #isClosed = false
 
-  constructor(parts: ProxyParts, port: ClientPort, visitor: Visitor, link: NodeLink, editor: ReplyEditor) {
+  /** @param nodes the first that can be reached is taken */
+  constructor(parts: ProxyParts, port: ClientPort, visitor: Visitor, nodes: readonly NodeAddress[], editor: ReplyEditor) {
     this.#parts = parts
     this.#port = port
     this.#visitor = visitor
     this.#editor = editor
-    this.#greeting = parts.greeting
-    this.#lastLink = link
-    this.#links = new LinkChoice(link, parts.pool, () => port.close())
-    link.takesPush = (reply) => this.#takePush(reply)
-    link.onClosed(() => port.close())
+    this.#opened = this.#connect(nodes)
   }
 
   get isBlocked(): boolean {
-    return this.#blockedCount > 0
+    return this.#blockedCount > 0 || this.#streamedTables !== undefined
   }
 
   take(name: string, args: readonly Bytes[]): boolean {
+    const link = this.#link
+    if (link === undefined) return false
     const refusal = this.#refusalOf(name, args)
     if (refusal !== undefined) return this.#refuse(refusal)
     if (name === 'client') this.#parts.recorder.noteName(this.#visitor, args)
-    if (name === 'exec' && this.#transaction === 'spoilt') return this.#discard()
-    if (this.#streamedTables !== undefined || this.#beginsStream(name, args)) return this.#stream(name, args)
-    if (this.#links.shared !== undefined && this.#transaction === 'none' && isWait(name, args)) return this.#wait(args)
+    if (name === 'exec' && this.#transaction === 'spoilt') return this.#discard(link)
+    if (name === 'quit') this.#isQuitting = true
+    if (this.#streamedTables !== undefined || beginsStream(name, args)) return this.#stream(name, args, link)
     const command = factsOf(name, args, this.#parts.map.commands)
-    const sentAtMs = performance.now()
-    const link = this.#links.linkFor(command, this.#greeting, this.#isAsking, sentAtMs)
-    // Two links could run the commands in another order.
-    if (link !== this.#lastLink && !this.#port.isIdle) return false
-    this.#lastLink = link
-    this.#links.sent(command, link, sentAtMs)
     if (command.mayBlock) this.#blockedCount++
-    link.send(args, new Sent(this, { command, visitor: this.#visitor, node: link.address, asking: this.#isAsking, sentAtMs }, this.#port.nextTurn()))
+    link.send(args, new Sent(this, { command, visitor: this.#visitor, node: link.address, asking: this.#isAsking, sentAtMs: performance.now() }, this.#port.nextTurn()))
     this.#noteSent(name)
     return true
   }
@@ -104,18 +102,60 @@ export class RecordingSession implements Session {
     const { name, args, mayBlock } = sent.command
     if (mayBlock) this.#blockedCount--
     const isLost = outcome instanceof ConnectFailure
-    if (name !== 'asking' && !(isLost && this.#isClosed && mayBlock)) this.#parts.recorder.hop(sent, outcome, performance.now())
-    if (isLost || this.#isClosed) return
-    if (isError(outcome)) return this.#answerError(sent.turn, outcome)
-    if (sent.command.keys.length === 0) this.#noteGreeting(name, args, outcome)
-    if (asksForAddresses(name, args)) this.#answerTable(sent.turn, outcome)
+    if (name !== 'asking' && !(isLost && mayBlock)) this.#parts.recorder.hop(sent, outcome, performance.now())
+    if (isLost) return
+    if (isError(outcome)) return this.#answerError(sent.turn, outcome, isScript(name))
+    this.#port.hasLogin = name !== 'reset'
+    if (name === 'reset') this.#protocol = 2
+    if (name === 'hello' && outcome !== '+QUEUED\r\n') this.#protocol = greetingAfter({ ...this.#parts.greeting, protocol: this.#protocol }, name, args)!.protocol
+    if (asksForAddresses(name, args)) this.#edit(sent.turn, { reply: outcome, rewrite: rewrittenTable, mayBeFromScript: false })
     else this.#port.answer(sent.turn, outcome)
   }
 
+  async checkLogin(): Promise<Bytes | undefined> {
+    await this.#opened
+    // A reply could not be told from the others. The node closes the link by itself if the request is too large.
+    if (this.#streamedTables !== undefined) return undefined
+    const reply = await this.#link?.ask(['PING']).catch(failureReply)
+    return reply !== undefined && isNoAuth(reply) ? reply : undefined
+  }
+
+  endInput(): void {
+    if (!this.#port.hasBacklog) this.#link!.end()
+  }
+
   close(): void {
-    this.#isClosed = true
-    this.#links.leaveShared()
-    this.#links.own.end()
+    this.#link?.close()
+  }
+
+  async #connect(nodes: readonly NodeAddress[]): Promise<void> {
+    const port = this.#port
+    for (const node of nodes) {
+      const link = port.links.open(node, this.#parts.greeting)
+      const failure = await link.opened
+      if (failure === undefined && !link.isClosed) return this.#use(link)
+      if (failure instanceof LinkClosed || port.isClosed) return
+      const isDown = failure === undefined || isOutOfReach(failure)
+      if (isDown) this.#parts.recorder.outages.noteDown(node, performance.now())
+      if (node !== nodes.at(-1)) continue
+      // To a node that is down, clients expect no connection rather than an error.
+      if (!isDown) port.push(failureReply(failure))
+      this.#closeFor(node)
+    }
+  }
+
+  #use(link: NodeLink): void {
+    this.#link = link
+    link.takesPush = (reply) => this.#takePush(reply)
+    link.onClosed(() => (this.#port.isClosed || this.#isQuitting || this.#port.presence.hasSentAll ? this.#port.close() : this.#closeFor(link.address)))
+    this.#port.wake()
+  }
+
+  #closeFor(node: NodeAddress): void {
+    this.#visitor.isClosedByProxy = true
+    this.#parts.recorder.outages.noteClosed(node, performance.now())
+    void this.#parts.map.refresh()
+    this.#port.close()
   }
 
   #refusalOf(name: string, args: readonly Bytes[]): Bytes | undefined {
@@ -132,22 +172,18 @@ export class RecordingSession implements Session {
   }
 
   /** The node doesn't know that one of the transaction's commands was refused. */
-  #discard(): true {
+  #discard(link: NodeLink): true {
     const turn = this.#port.nextTurn()
     this.#transaction = 'none'
-    this.#links.own.send(['DISCARD'], { onReply: () => this.#port.answer(turn, EXECABORT), onLost: () => this.#port.close() })
+    link.send(['DISCARD'], { onReply: () => this.#port.answer(turn, EXECABORT), onLost: () => this.#port.close() })
     return true
   }
 
-  #beginsStream(name: string, args: readonly Bytes[]): boolean {
-    return STREAMING.has(name) || (name === 'client' && /^reply$/i.test(args[1] ?? '')) || (name === 'script' && /^debug$/i.test(args[1] ?? ''))
-  }
-
-  #stream(name: string, args: readonly Bytes[]): boolean {
-    if (this.#streamedTables === undefined && !this.#port.isIdle) return false
+  #stream(name: string, args: readonly Bytes[], link: NodeLink): boolean {
+    if ((this.#streamedTables === undefined && !this.#port.isIdle) || link.unsentBytes > MOST_UNSENT_BYTES) return false
     this.#streamedTables = (this.#streamedTables ?? 0) + Number(asksForAddresses(name, args))
-    this.#links.leaveShared()
-    this.#links.own.send(args, undefined)
+    this.#port.presence.noteProgress()
+    link.send(args, undefined)
     return true
   }
 
@@ -160,25 +196,9 @@ export class RecordingSession implements Session {
     // Of all that such a connection gets, only tables begin with a node's id or with an aggregate in an aggregate.
     const isTable = this.#streamedTables > 0 && /^(\*\d+\r\n[*%]|(\*\d+\r\n)?[$=]\d+\r\n(txt:)?[0-9a-f]{40} )/.test(reply.slice(0, 80))
     if (isTable) this.#streamedTables--
-    if (isError(reply)) this.#answerError(turn, reply)
-    else if (isTable) this.#answerTable(turn, reply)
+    if (isError(reply)) this.#answerError(turn, reply, true)
+    else if (isTable) this.#edit(turn, { reply, rewrite: rewrittenTable, mayBeFromScript: true })
     else this.#port.answer(turn, reply)
-    return true
-  }
-
-  /** Writes have taken both links, so both are waited for. */
-  #wait(args: readonly Bytes[]): boolean {
-    if (!this.#port.isIdle) return false
-    const turn = this.#port.nextTurn()
-    const shared = this.#links.shared!
-    this.#links.sent(factsOf('wait', args, this.#parts.map.commands), this.#links.own, performance.now())
-    this.#blockedCount++
-    this.#lastLink = shared
-    Promise.all([waitInSteps(shared, args, () => !this.#isClosed), this.#links.own.ask(args)]).then((replies) => {
-      this.#blockedCount--
-      const [fewest] = replies.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-      this.#port.answer(turn, replies.find(isError) ?? fewest)
-    }, () => this.#port.close())
     return true
   }
 
@@ -188,19 +208,16 @@ export class RecordingSession implements Session {
     this.#isAsking = name === 'asking' || (this.#isAsking && this.#transaction !== 'none')
   }
 
-  #noteGreeting(name: string, args: readonly Bytes[], reply: Bytes): void {
-    const greeting = name === 'reset' ? this.#parts.greeting : reply === '+QUEUED\r\n' ? undefined : greetingAfter(this.#greeting, name, args)
-    if (greeting === undefined || keyOf(greeting) === keyOf(this.#greeting)) return
-    this.#greeting = greeting
-    this.#links.greetingChanged()
-  }
-
-  #answerError(turn: Turn, error: Bytes): void {
+  #answerError(turn: Turn, error: Bytes, mayBeFromScript: boolean): void {
     if (error.startsWith('-MOVED ')) void this.#parts.map.refresh()
-    this.#editor.answer(turn, (rewriting) => rewrittenRedirect(error, rewriting), this.#links.own.address.host, this.#greeting.protocol)
+    this.#edit(turn, { reply: error, rewrite: rewrittenRedirect, mayBeFromScript })
   }
 
-  #answerTable(turn: Turn, table: Bytes): void {
-    this.#editor.answer(turn, (rewriting) => rewrittenTable(table, rewriting), this.#links.own.address.host, this.#greeting.protocol)
+  #edit(turn: Turn, edit: Omit<Edit, 'askedHost' | 'protocol'>): void {
+    this.#editor.answer(turn, { ...edit, askedHost: this.#link!.address.host, protocol: this.#protocol })
   }
+}
+
+function beginsStream(name: string, args: readonly Bytes[]): boolean {
+  return STREAMING.has(name) || (name === 'client' && /^reply$/i.test(args[1] ?? '')) || (name === 'script' && /^debug$/i.test(args[1] ?? ''))
 }

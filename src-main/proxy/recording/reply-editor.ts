@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { ClientPort, Turn } from '../client-port.ts'
+import type { Turn } from '../client/client-output.ts'
+import type { ClientPort } from '../client/client-port.ts'
 import { failureReply, type Protocol } from '../replies.ts'
 import type { SlotMap } from '../slot-map.ts'
 import type { NodePorts } from './node-ports.ts'
@@ -16,6 +17,15 @@ export interface EditorParts {
   readonly isClusterTls: boolean
 }
 
+export interface Edit {
+  readonly reply: Bytes
+  readonly rewrite: (reply: Bytes, rewriting: Rewriting) => Bytes
+  readonly askedHost: string
+  readonly protocol: Protocol
+  /** A script can name any address. Only those of the cluster's nodes get a port. */
+  readonly mayBeFromScript: boolean
+}
+
 /** Gives replies that name nodes to one application, with the proxy's addresses in them. */
 export class ReplyEditor {
   readonly #parts: EditorParts
@@ -25,17 +35,30 @@ export class ReplyEditor {
   }
 
   /** If the reply names a node that has no port yet, it waits until that is open. */
-  answer(turn: Turn, rewrite: (rewriting: Rewriting) => Bytes, askedHost: string, protocol: Protocol): void {
-    const { map, ports, port, host, isTls, isClusterTls } = this.#parts
+  answer(turn: Turn, edit: Edit): void {
+    const { port } = this.#parts
     const unknown: NodeAddress[] = []
+    const reply = this.#rewritten(edit, unknown)
+    if (unknown.length === 0) return port.answer(turn, reply)
+    void this.#openPorts(unknown, edit).then(() => this.#rewritten(edit, [])).catch(failureReply).then((later) => port.answer(turn, later))
+  }
+
+  /** @param unknown gets the addresses that have no port, and stay as they are */
+  #rewritten({ reply, rewrite, askedHost, protocol }: Edit, unknown: NodeAddress[]): Bytes {
+    const { map, ports, host, isTls, isClusterTls } = this.#parts
     const addressFor = (stated: NodeAddress, nodeId: string | undefined): NodeAddress => {
       // CLUSTER NODES gives an IP address where CLUSTER SLOTS may give a name. Both must lead to the same port.
-      const node = (nodeId === undefined ? undefined : map.nodeWithId(nodeId)) ?? map.node(stated)
-      if (ports.portOf(node) === undefined) unknown.push(node)
-      return { host, port: ports.portOf(node) ?? 0 }
+      const node = (nodeId === undefined ? undefined : map.nodeWithId(nodeId)) ?? map.knownNode(stated)
+      const port = node && ports.portOf(node)
+      if (port === undefined) unknown.push(node ?? stated)
+      return port === undefined ? stated : { host, port }
     }
-    const reply = rewrite({ askedHost, protocol, isTls, isClusterTls, addressFor })
-    if (unknown.length === 0) return port.answer(turn, reply)
-    ports.open(unknown).then(() => this.answer(turn, rewrite, askedHost, protocol)).catch((error: Error) => port.answer(turn, failureReply(error)))
+    return rewrite(reply, { askedHost, protocol, isTls, isClusterTls, addressFor })
+  }
+
+  async #openPorts(addresses: readonly NodeAddress[], { mayBeFromScript, askedHost }: Edit): Promise<void> {
+    const { map, ports } = this.#parts
+    const members = mayBeFromScript ? await map.membersAmong(addresses, askedHost) : addresses
+    await ports.open(members.map((address) => map.node(address)))
   }
 }

@@ -1,10 +1,17 @@
+import { hashTagRange } from '../../engine/key-slot.ts'
 import { settingFor } from './library-settings.ts'
-import type { LibraryTally } from './library-tally.ts'
 import type { FindingCode, HotSlot, ProxyCounts, ProxyFinding, ProxyMode } from './report-data.ts'
 
 /** Fewer commands say nothing about rates. */
 const LEAST_COMMANDS = 100
 const HOT_SHARE = 0.2
+
+/** What a library has done by itself, and not because of a failover. */
+export interface LibraryFacts {
+  readonly name: string
+  readonly counts: ProxyCounts
+  readonly examples: ReadonlyMap<FindingCode, string>
+}
 
 interface Rule {
   readonly code: FindingCode
@@ -34,9 +41,24 @@ const RULES: readonly Rule[] = [
     advice: 'That is normal while slots move. At other times the client has no slot table, or an old one.',
   },
   {
-    code: 'crossslot', level: 'problem', isAboutRouting: false, countOf: ({ crossSlot }) => crossSlot, holds: (count) => count > 0,
+    code: 'crossslot', level: 'problem', isAboutRouting: false, countOf: ({ crossSlot, crossSlotScripts, crossSlotTransactions }) => crossSlot - crossSlotScripts - crossSlotTransactions, holds: (count) => count > 0,
     seen: 'Commands were refused because their keys are in several slots',
     advice: 'Give keys that are used together a common hash tag, as in {user:1}:name, or send one command for each slot.',
+  },
+  {
+    code: 'crossslot-script', level: 'problem', isAboutRouting: false, countOf: ({ crossSlotScripts }) => crossSlotScripts, holds: (count) => count > 0,
+    seen: 'Scripts were refused because their keys are in several slots',
+    advice: 'A script runs at one node, so all its keys need the same hash tag. If a queue or lock library sends it, put one into its prefix, as in {bull}.',
+  },
+  {
+    code: 'crossslot-transaction', level: 'problem', isAboutRouting: false, countOf: ({ crossSlotTransactions }) => crossSlotTransactions, holds: (count) => count > 0,
+    seen: 'Transactions were refused because their keys are in several slots',
+    advice: 'Give their keys the same hash tag, or put one into the prefix of your framework. If the commands need not be one step, send them as a pipeline without MULTI.',
+  },
+  {
+    code: 'disconnected', level: 'problem', isAboutRouting: false, countOf: ({ disconnected }) => disconnected, holds: (count) => count > 0,
+    seen: 'The proxy disconnected clients',
+    advice: 'The example is the last reason. If it is memory, let the client read its replies and send less at once, or give the proxy more.',
   },
   {
     code: 'replica-moved', level: 'problem', isAboutRouting: true, countOf: ({ replicaMoved }) => replicaMoved, holds: (count, { commands }) => count >= 10 && count >= commands / 100,
@@ -56,25 +78,31 @@ const RULES: readonly Rule[] = [
 ]
 
 /** What the counts give cause to say, the gravest first. @param slots the busiest first */
-export function findingsOf(mode: ProxyMode, libraries: readonly LibraryTally[], slots: readonly HotSlot[]): ProxyFinding[] {
+export function findingsOf(mode: ProxyMode, libraries: readonly LibraryFacts[], slots: readonly HotSlot[]): ProxyFinding[] {
   const rules = RULES.filter(({ isAboutRouting }) => mode === 'recording' || !isAboutRouting)
-  const found = rules.flatMap((rule) => libraries.flatMap((library) => findingBy(rule, library)))
+  const found = rules.flatMap((rule) => libraries.flatMap((library) => findingBy(rule, library, mode)))
   return [...found, ...hotSlotFinding(slots, libraries.reduce((sum, { counts }) => sum + counts.commands, 0))].sort((a, b) => Number(a.level === 'note') - Number(b.level === 'note'))
 }
 
-function findingBy({ code, level, countOf, holds, seen, advice }: Rule, { name, counts, examples }: LibraryTally): ProxyFinding[] {
+function findingBy({ code, level, countOf, holds, seen, advice }: Rule, { name, counts, examples }: LibraryFacts, mode: ProxyMode): ProxyFinding[] {
   const count = countOf(counts)
   if (!holds(count, counts)) return []
-  const share = Math.min(1, count / Math.max(1, code === 'churn' ? counts.connections : counts.commands))
-  return [{ code, level, library: name, count, share, example: examples.get(code), seen, advice, setting: settingFor(name, code) }]
+  const share = Math.min(1, count / Math.max(1, code === 'churn' || code === 'disconnected' ? counts.connections : counts.commands))
+  return [{ code, level, library: name, count, share, example: examples.get(code), seen, advice, setting: settingFor(name, code, mode) }]
 }
 
 function hotSlotFinding(slots: readonly HotSlot[], total: number): ProxyFinding[] {
   const [hottest] = slots
   if (hottest === undefined || total < LEAST_COMMANDS || hottest.commands < HOT_SHARE * total) return []
+  const found = { library: '', count: hottest.commands, share: hottest.commands / total, example: hottest.key, setting: undefined }
+  if (hashTagRange(hottest.key) !== undefined) {
+    return [{
+      ...found, code: 'hot-tag', level: 'note', seen: 'Commands went to keys with one and the same hash tag',
+      advice: 'Queues, scripts and transactions need their keys in one slot, so keep the tag. One node serves it: if that gets too busy, give each queue or customer a tag of its own.',
+    }]
+  }
   return [{
-    code: 'hot-slot', level: 'problem', library: '', count: hottest.commands, share: hottest.commands / total, example: hottest.key, setting: undefined,
-    seen: 'Commands went to one and the same slot',
-    advice: 'One node serves a slot, so more nodes will not help. Spread the key or its hash tag over several, or cache it in the application.',
+    ...found, code: 'hot-slot', level: 'problem', seen: 'Commands went to one and the same slot',
+    advice: 'One node serves a slot, so more nodes will not help. If the key is mostly read, cache it in the application. A counter or queue can be split into several keys.',
   }]
 }

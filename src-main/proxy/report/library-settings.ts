@@ -1,4 +1,4 @@
-import type { FindingCode } from './report-data.ts'
+import type { FindingCode, ProxyMode } from './report-data.ts'
 
 type Settings = Readonly<Partial<Record<FindingCode, string>>>
 
@@ -11,6 +11,7 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
     'crossslot': 'await Promise.all(keys.map((key) => cluster.get(key)))',
     'replica-moved': "new Cluster(nodes, { scaleReads: 'slave' })",
     'replica-reads': "new Cluster(nodes, { scaleReads: 'master' })",
+    'crossslot-transaction': 'client.pipeline() in place of client.multi()',
     'churn': 'export const cluster = new Cluster(nodes)',
   }],
   [/^node-redis/i, {
@@ -25,7 +26,7 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
   [/^(redis|valkey)-py/i, {
     'redirects': 'RedisCluster(host, port, reinitialize_steps=1)',
     'stale-table': 'RedisCluster(host, port, reinitialize_steps=1)',
-    'crossslot': 'cluster.mget_nonatomic(keys)',
+    'crossslot-transaction': 'client.pipeline(transaction=False)',
     'replica-moved': 'RedisCluster(host, port, read_from_replicas=True)',
     'replica-reads': 'RedisCluster(host, port, read_from_replicas=False)',
   }],
@@ -44,6 +45,8 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
 ]
 
 /** How a library's own code follows the advice for a finding. */
-export function settingFor(library: string, code: FindingCode): string | undefined {
+export function settingFor(library: string, code: FindingCode, mode: ProxyMode): string | undefined {
+  // The other settings are those of cluster clients.
+  if (mode === 'single' && code !== 'crossslot-transaction') return undefined
   return SETTINGS.find(([name]) => name.test(library))?.[1][code]
 }

@@ -1,19 +1,20 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
 import type { NodeDirectory } from '../../explorer/command-run.ts'
-import { argumentText, commandText, replySummary } from '../../explorer/command-text.ts'
+import { argumentText, replySummary } from '../../explorer/command-text.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import { hopReplyOf } from '../../explorer/hop-reply.ts'
 import type { Hop, HopReply, NodeAddress } from '../../explorer/hop-trace.ts'
 import type { UnnumberedTrace } from '../../explorer/trace-log.ts'
 import { typedFromKey } from '../../explorer/typed-key.ts'
-import type { CommandFacts } from '../command-facts.ts'
+import { type CommandFacts, isScript } from '../command-facts.ts'
 import { bytesOf, decoded, isError, messageOf } from '../replies.ts'
 import type { SlotMap } from '../slot-map.ts'
 import { findingsOf } from './findings.ts'
-import { LibraryTally, noCounts } from './library-tally.ts'
-import { type Journey, OpenJourneys } from './open-journeys.ts'
-import type { HotSlot, ProxyCounts, ProxyMode, ProxyReport } from './report-data.ts'
+import { addCounts, LibraryTally, noCounts } from './library-tally.ts'
+import { type Journey, OpenJourneys, summaryOf } from './open-journeys.ts'
+import { Outages } from './outages.ts'
+import type { FindingCode, HotSlot, ProxyCounts, ProxyMode, ProxyReport } from './report-data.ts'
 
 const SHORT_CONNECTION_MS = 1000
 const MOST_LIBRARIES = 32
@@ -22,10 +23,13 @@ const HOT_SLOTS_SHOWN = 8
 const MOST_HOPS = 32
 const NEXT_REASONS: Readonly<Partial<Record<HopReply['kind'], Hop['reason']>>> = { moved: 'moved', ask: 'ask', tryagain: 'tryagain', clusterdown: 'tryagain', unreachable: 'random' }
 
+type RecordedMap = Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt' | 'primaries'>
+
 /** One connection of an application. */
 export interface Visitor {
   library: LibraryTally
   readonly openedAtMs: number
+  isClosedByProxy: boolean
 }
 
 /** A command that was sent to a node. */
@@ -46,7 +50,8 @@ export interface RecorderOptions {
 
 /** Counts what passes the proxy, and joins the hops of each command into a trace. */
 export class Recorder {
-  readonly #map: Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt'>
+  readonly outages: Outages
+  readonly #map: RecordedMap
   readonly #options: RecorderOptions
   readonly #libraries = new Map<string, LibraryTally>()
   readonly #journeys = new OpenJourneys()
@@ -55,21 +60,28 @@ export class Recorder {
   #sinceMs = Date.now()
   #openConnections = 0
 
-  constructor(map: Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt'>, options: RecorderOptions) {
+  constructor(map: RecordedMap, options: RecorderOptions) {
     this.#map = map
     this.#options = options
+    this.outages = new Outages(map)
   }
 
   opened(nowMs: number): Visitor {
     const library = this.#library('')
     library.counts.connections++
     this.#openConnections++
-    return { library, openedAtMs: nowMs }
+    return { library, openedAtMs: nowMs, isClosedByProxy: false }
   }
 
-  closed({ library, openedAtMs }: Visitor, nowMs: number): void {
+  closed({ library, openedAtMs, isClosedByProxy }: Visitor, nowMs: number): void {
     this.#openConnections--
-    if (nowMs - openedAtMs < SHORT_CONNECTION_MS) library.counts.shortConnections++
+    if (nowMs - openedAtMs < SHORT_CONNECTION_MS && !isClosedByProxy) library.countSymptom('shortConnections', nowMs)
+  }
+
+  disconnected(visitor: Visitor, reason: string): void {
+    visitor.isClosedByProxy = true
+    visitor.library.counts.disconnected++
+    visitor.library.examples.set('disconnected', reason)
   }
 
   /** Libraries name themselves with CLIENT SETINFO, which counts also where the server is too old for it. */
@@ -85,26 +97,29 @@ export class Recorder {
     const { command, visitor } = attempt
     const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
     if (earlier === undefined) this.#countCommand(command, visitor.library)
+    if (typeof outcome === 'string') this.outages.noteReply(attempt.node, nowMs)
+    else this.outages.noteSilence(attempt.node, attempt.sentAtMs)
     const isPlain = typeof outcome === 'string' && !isError(outcome)
     if (isPlain && command.isRead && command.hasKeys && this.#map.isReplica(attempt.node)) visitor.library.counts.replicaReads++
     if (isPlain && this.#options.onTrace === undefined) return
-    const journey = earlier ?? { command, library: visitor.library, hops: [], startedAtMs: attempt.sentAtMs, repliedAtMs: nowMs, isLoop: false }
+    const journey = earlier ?? { summary: summaryOf(command), library: visitor.library, hops: [], startedAtMs: attempt.sentAtMs, repliedAtMs: nowMs, isLoop: false }
     const hop = this.#hopOf(attempt, outcome, journey, nowMs)
-    this.#countHop(hop, attempt, journey)
+    this.#countHop(hop, attempt, journey, nowMs)
     journey.hops[Math.min(journey.hops.length, MOST_HOPS - 1)] = hop
     journey.repliedAtMs = nowMs
-    if (NEXT_REASONS[hop.reply.kind] === undefined || !this.#journeys.keep(journey)) this.#end(journey)
+    if (NEXT_REASONS[hop.reply.kind] === undefined || !this.#journeys.keep(journey, command)) this.#end(journey)
   }
 
   /** Ends the commands that nobody has sent again. To be called now and then. */
   sweep(nowMs: number): void {
     for (const journey of this.#journeys.takeOverdue(nowMs)) this.#end(journey)
+    for (const library of this.#libraries.values()) library.settle(nowMs, this.outages.explains)
   }
 
   get report(): ProxyReport {
     const tallies = [...this.#libraries.values()].filter(({ counts }) => counts.commands + counts.connections > 0)
     const totals = noCounts()
-    for (const { counts } of tallies) for (const name of Object.keys(totals) as (keyof ProxyCounts)[]) totals[name] += counts[name]
+    for (const { counts } of tallies) addCounts(totals, counts)
     const busy = [...this.#slotKeys].map(([slot, key]): HotSlot => ({ slot, key, commands: this.#slotCounts[slot]!, owner: this.#map.ownerOf(slot) })).sort((a, b) => b.commands - a.commands || a.slot - b.slot)
     return {
       sinceMs: this.#sinceMs,
@@ -112,12 +127,14 @@ export class Recorder {
       totals,
       libraries: tallies.map(({ name, counts }) => ({ name, counts: { ...counts } })),
       hotSlots: busy.slice(0, HOT_SLOTS_SHOWN),
-      findings: findingsOf(this.#options.mode, tallies, busy),
+      outages: this.outages.list(performance.now()),
+      findings: findingsOf(this.#options.mode, tallies.map((tally) => ({ name: tally.name, examples: tally.examples, counts: tally.ownCounts(this.outages.explains) })), busy),
     }
   }
 
   clear(): void {
     for (const library of this.#libraries.values()) library.clear()
+    this.outages.clear()
     this.#slotCounts.fill(0)
     this.#slotKeys.clear()
     this.#sinceMs = Date.now()
@@ -137,12 +154,12 @@ export class Recorder {
     if ((count & (count - 1)) === 0) this.#slotKeys.set(slot, typedFromKey(keys[0]!.slice(0, 200)))
   }
 
-  #countHop({ reply, node }: Hop, { command, visitor: { library }, sentAtMs }: Attempt, journey: Journey): void {
-    const note = (count: keyof ProxyCounts, code: Parameters<LibraryTally['noteExample']>[0]): void => {
-      library.counts[count]++
+  #countHop({ reply, node }: Hop, { command, visitor: { library }, sentAtMs }: Attempt, journey: Journey, nowMs: number): void {
+    const note = (count: keyof ProxyCounts, code: FindingCode): void => {
+      library.countSymptom(count, nowMs)
       library.noteExample(code, command.args)
     }
-    if (reply.kind === 'crossslot') note('crossSlot', 'crossslot')
+    if (reply.kind === 'crossslot') countCrossSlot(command, library)
     if (reply.kind === 'ask') note('ask', 'redirects')
     if (reply.kind !== 'moved') return
     note('moved', 'redirects')
@@ -162,14 +179,12 @@ export class Recorder {
     return { node, nodeId: known?.nodeId ?? this.#map.nodeIdAt(node), shard: known?.shard, reason, asking, sentAtMs: Math.round(performance.timeOrigin + sentAtMs), durationMs: nowMs - sentAtMs, reply }
   }
 
-  #end({ command, library, hops, startedAtMs, repliedAtMs, isLoop }: Journey): void {
+  #end({ summary, library, hops, startedAtMs, repliedAtMs, isLoop }: Journey): void {
     const outcome = hops.at(-1)!.reply.kind
     if (outcome !== 'reply') library.counts.errors++
     this.#options.onTrace?.({
       startedAtMs: hops[0]!.sentAtMs,
-      command: commandText(command.args),
-      slot: typeof command.slot === 'number' ? command.slot : undefined,
-      keys: command.keys.slice(0, 100).map((key) => typedFromKey(key.slice(0, 1000))),
+      ...summary,
       hops,
       outcome,
       stopped: isLoop && outcome === 'moved' ? 'redirect-loop' : undefined,
@@ -177,6 +192,13 @@ export class Recorder {
       slotTableChange: undefined,
     })
   }
+}
+
+function countCrossSlot({ name, args }: CommandFacts, library: LibraryTally): void {
+  library.counts.crossSlot++
+  if (name === 'exec') library.counts.crossSlotTransactions++
+  if (isScript(name)) library.counts.crossSlotScripts++
+  library.noteExample(name === 'exec' ? 'crossslot-transaction' : isScript(name) ? 'crossslot-script' : 'crossslot', args)
 }
 
 /** Large replies are not decoded for a summary. */

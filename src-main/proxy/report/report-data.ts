@@ -14,6 +14,9 @@ export interface ProxyCounts {
   /** Commands that MOVED sent back to a node that had sent them away. */
   readonly loops: number
   readonly crossSlot: number
+  /** Those of `crossSlot` that were scripts, and those that were transactions. */
+  readonly crossSlotScripts: number
+  readonly crossSlotTransactions: number
   /** Reads that a replica has answered. */
   readonly replicaReads: number
   /** Commands that a replica has sent on to its primary. */
@@ -21,11 +24,14 @@ export interface ProxyCounts {
   /** Commands whose last reply was an error or a redirect, or that got none. */
   readonly errors: number
   readonly connections: number
-  /** Connections that were closed within a second. */
+  /** Connections that the application closed within a second. */
   readonly shortConnections: number
+  /** Connections that the proxy closed for what their clients did, such as using too much memory. */
+  readonly disconnected: number
 }
 
-export type FindingCode = 'redirects' | 'stale-table' | 'moved-loop' | 'crossslot' | 'replica-moved' | 'replica-reads' | 'hot-slot' | 'churn'
+export type FindingCode =
+  | 'redirects' | 'stale-table' | 'moved-loop' | 'crossslot' | 'crossslot-script' | 'crossslot-transaction' | 'replica-moved' | 'replica-reads' | 'hot-slot' | 'hot-tag' | 'churn' | 'disconnected'
 
 export interface ProxyFinding {
   readonly code: FindingCode
@@ -34,7 +40,7 @@ export interface ProxyFinding {
   /** The client library, as it names itself; empty if it doesn't, or if the finding is about all of them. */
   readonly library: string
   readonly count: number
-  /** Of the commands, or for `churn` of the connections, from 0 to 1. */
+  /** Of the commands, or for `churn` and `disconnected` of the connections, from 0 to 1. */
   readonly share: number
   /** The last command or key that showed it, fit for display. */
   readonly example: string | undefined
@@ -53,6 +59,19 @@ export interface HotSlot {
   readonly owner: NodeAddress | undefined
 }
 
+/** A failover, or a time in which a primary could not be reached. */
+export interface ProxyOutage {
+  readonly node: NodeAddress
+  /** The replica that took over. */
+  readonly successor: NodeAddress | undefined
+  readonly sinceMs: number
+  /** As far as applications noticed: 0 for a failover in which no command went unanswered. */
+  readonly lengthMs: number
+  readonly isOver: boolean
+  /** Connections of applications that the proxy had to close. */
+  readonly closedConnections: number
+}
+
 export interface ProxyReport {
   readonly sinceMs: number
   readonly openConnections: number
@@ -60,5 +79,7 @@ export interface ProxyReport {
   readonly libraries: readonly { readonly name: string; readonly counts: ProxyCounts }[]
   /** The busiest first. */
   readonly hotSlots: readonly HotSlot[]
+  /** The last twenty. What follows from them is in the counts, but is no cause for a finding. */
+  readonly outages: readonly ProxyOutage[]
   readonly findings: readonly ProxyFinding[]
 }

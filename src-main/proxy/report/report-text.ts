@@ -1,11 +1,13 @@
 import { formatAddress } from '../../explorer/address.ts'
 import { argumentText } from '../../explorer/command-text.ts'
-import type { ProxyFinding, ProxyReport } from './report-data.ts'
+import type { ProxyFinding, ProxyOutage, ProxyReport } from './report-data.ts'
+
+const NOT_SEEN = 'The proxy does not see commands that a client refuses itself, or gives up on before it sends them.'
 
 /** A report for a shell. */
-export function reportLines({ totals, libraries, hotSlots, findings }: ProxyReport): string[] {
+export function reportLines({ totals, libraries, hotSlots, outages, findings }: ProxyReport): string[] {
   const rows: readonly (readonly [string, string])[] = [
-    ['Commands', `${number(totals.commands)} (${number(totals.errors)} ended in an error)`],
+    ['Commands', `${number(totals.commands)} (${number(totals.errors)} ended in an error at the proxy)`],
     ['Redirects', `${number(totals.moved)} MOVED, ${number(totals.ask)} ASK (${percent((totals.moved + totals.ask) / Math.max(1, totals.commands))} of the commands)`],
     ['Stale table', number(totals.staleMoved)],
     ['MOVED loops', number(totals.loops)],
@@ -15,7 +17,18 @@ export function reportLines({ totals, libraries, hotSlots, findings }: ProxyRepo
     ['Libraries', libraries.map(({ name }) => name || 'unnamed').join(', ') || 'none'],
     ...hotSlots.slice(0, 3).map(({ slot, commands, key, owner }, at) => [at === 0 ? 'Busiest slots' : '', `${slot}: ${number(commands)}, with keys such as ${key}${owner ? ` at ${argumentText(formatAddress(owner))}` : ''}`] as const),
   ]
-  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...(findings.length === 0 ? ['', 'Nothing stands out.'] : findings.flatMap(findingLines))]
+  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...outages.flatMap(outageLines), ...findings.flatMap(findingLines), '', `${findings.length + outages.length === 0 ? 'Nothing stands out. ' : ''}${NOT_SEEN}`]
+}
+
+function outageLines({ node, successor, sinceMs, lengthMs, isOver, closedConnections }: ProxyOutage): string[] {
+  const [from, to] = [node, successor].map((each) => each && argumentText(formatAddress(each)))
+  const length = `${(lengthMs / 1000).toFixed(1)} s`
+  const what = to === undefined ? `${from} could not be reached for ${length}${isOver ? '' : ', and still cannot'}.` : `Failover from ${from} to ${to}${lengthMs === 0 ? '' : `, after ${length} without an answer`}.`
+  return [
+    '',
+    `[NOTE] ${new Date(sinceMs).toISOString()}: ${what}${closedConnections === 0 ? '' : ` Connections that the proxy closed because of it: ${number(closedConnections)}.`}`,
+    '    Errors, redirects and new connections around that time follow from it, and are no fault of the application.',
+  ]
 }
 
 function findingLines({ level, library, seen, count, share, example, advice, setting }: ProxyFinding): string[] {

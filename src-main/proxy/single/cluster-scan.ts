@@ -5,7 +5,7 @@ import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, bulkReply, bytesOf, isError } from '../replies.ts'
 import type { Courier } from './courier.ts'
-import { type Errand, PATIENCE_MS } from './errand.ts'
+import type { LongCursors } from './long-cursors.ts'
 
 /* A cursor is a node's own cursor, then a mark of the list of primaries, then the node's place in that list. */
 const PLACES = 1024n
@@ -16,10 +16,10 @@ const MARKS = 256n
  * another node, and SCAN may return a key twice but must not leave one out.
  */
 export async function scanCluster(command: CommandFacts, courier: Courier): Promise<Bytes> {
-  const { map } = courier.parts
+  const { map, cursors } = courier.parts
   // A node finds the right words for a cursor that is no number.
   if (!/^\d{1,20}$/.test(command.args[1]!)) return courier.ask(command)
-  const cursor = BigInt(command.args[1]!)
+  const cursor = cursors.restored(BigInt(command.args[1]!))
   const startedAtMs = performance.now()
   if (cursor === 0n) await map.refresh(0)
   for (;;) {
@@ -27,16 +27,16 @@ export async function scanCluster(command: CommandFacts, courier: Courier): Prom
     const mark = BigInt(crc16(primaries.map(formatAddress).join())) % MARKS
     const isValid = (cursor / PLACES) % MARKS === mark && cursor % PLACES < primaries.length
     const [place, own] = isValid ? [cursor % PLACES, cursor / PLACES / MARKS] : [0n, 0n]
-    const errand = await new Promise<Errand>((resolve) => courier.errand({ ...command, args: command.args.with(1, String(own)) }, primaries[Number(place)]).send(resolve))
-    if (errand.reply !== undefined) return isError(errand.reply) ? errand.reply : withNextCursor(errand.reply, place, mark, primaries.length)
-    if (courier.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return errand.finish(() => false)
-    await map.refresh()
+    const errand = await courier.errand({ ...command, args: command.args.with(1, String(own)) }, primaries[Number(place)]).attempt()
+    if (errand.reply !== undefined) return isError(errand.reply) ? errand.reply : withNextCursor(errand.reply, place, mark, primaries.length, cursors)
+    const hopeless = errand.hopelessReply()
+    if (hopeless !== undefined || !(await courier.mayRetry(startedAtMs))) return hopeless ?? errand.lastReply()
   }
 }
 
-function withNextCursor(reply: Bytes, place: bigint, mark: bigint, primaryCount: number): Bytes {
+function withNextCursor(reply: Bytes, place: bigint, mark: bigint, primaryCount: number, cursors: LongCursors): Bytes {
   const [cursor, keys] = elementsOf(reply) as [Bytes, Bytes]
   const own = BigInt(bytesOf(cursor))
   const next = own === 0n ? place + 1n : place
-  return arrayReply([bulkReply(next >= primaryCount ? '0' : String((own * MARKS + mark) * PLACES + next)), keys])
+  return arrayReply([bulkReply(next >= primaryCount ? '0' : String(cursors.shortened((own * MARKS + mark) * PLACES + next))), keys])
 }

@@ -1,14 +1,15 @@
 import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { greetingAfter, helloOption } from '../greeting.ts'
-import { bulkReply, errorReply, integerReply, isError, nilReply, OK } from '../replies.ts'
+import { bulkReply, integerReply, isError, nilReply } from '../replies.ts'
 import type { Courier } from './courier.ts'
 import { notAvailable } from './keyless-commands.ts'
 
 let lastId = 0
 
-/** AUTH, HELLO, SELECT and CLIENT: commands about the connection itself, which no node sees as such. */
+/** AUTH, HELLO, SELECT and CLIENT: commands about the connection itself, which stands for several links. */
 export class ConnectionCommands {
   readonly #courier: Courier
   readonly #id = ++lastId
@@ -18,34 +19,36 @@ export class ConnectionCommands {
     this.#courier = courier
   }
 
-  async greet({ name, args }: CommandFacts): Promise<Bytes> {
+  get heldBytes(): number {
+    return this.#name.length
+  }
+
+  /** @param watching the node of a WATCH */
+  async greet({ name, args }: CommandFacts, watching: NodeAddress | undefined): Promise<Bytes> {
     const { greeting } = this.#courier
-    const reply = await this.#courier.greet(args, greetingAfter(greeting, name, args)!)
+    const reply = await this.#courier.greet(args, greetingAfter(greeting, name, args)!, watching)
     if (name !== 'hello' || isError(reply)) return reply
     const nameAt = helloOption(args, 'setname')
     if (nameAt !== undefined) this.#name = args[nameAt + 1]!
     return reply.replace(`${bulkReply('mode')}${bulkReply('cluster')}`, () => `${bulkReply('mode')}${bulkReply('standalone')}`).replace(/(\$2\r\nid\r\n):\d+/, `$1:${this.#id}`)
   }
 
-  client(command: CommandFacts): Bytes {
-    const [, subcommand = '', name = ''] = command.args
-    switch (asciiLower(subcommand)) {
-      case 'id': return integerReply(this.#id)
-      case 'getname': return this.#name === '' ? nilReply(this.#courier.greeting.protocol) : bulkReply(this.#name)
-      case 'setname': return this.#setName(name)
-      case 'setinfo': return OK
-      default: return notAvailable(command)
-    }
+  async client(command: CommandFacts): Promise<Bytes> {
+    const subcommand = asciiLower(command.args[1] ?? '')
+    if (!['id', 'getname', 'setname', 'setinfo'].includes(subcommand)) return notAvailable(command)
+    // Only a node knows whether this user may, and whether the name is valid.
+    const reply = await this.#courier.probe(command.args)
+    if (isError(reply)) return reply
+    if (subcommand === 'setname') this.#name = command.args[2]!
+    if (subcommand === 'getname') return this.#name === '' ? nilReply(this.#courier.greeting.protocol) : bulkReply(this.#name)
+    return subcommand === 'id' ? integerReply(this.#id) : reply
   }
 
   reset(): void {
+    const { parts, port } = this.#courier
     this.#name = ''
-    this.#courier.take(this.#courier.parts.greeting)
-  }
-
-  #setName(name: Bytes): Bytes {
-    if (/[^!-~]/.test(name)) return errorReply('ERR Client names cannot contain spaces, newlines or special characters.')
-    this.#name = name
-    return OK
+    this.#courier.closeLinks()
+    this.#courier.take(parts.greeting, undefined)
+    port.hasLogin = false
   }
 }

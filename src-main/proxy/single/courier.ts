@@ -1,49 +1,72 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
+import type { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { ClientPort } from '../client/client-port.ts'
 import { type CommandFacts, factsOf } from '../command-facts.ts'
-import { type Greeting, keyOf } from '../greeting.ts'
-import { LinkSet } from '../link-pool.ts'
-import { GreetingRefused, NodeLink } from '../node-link.ts'
+import { firstGreeting, type Greeting, keyOf } from '../greeting.ts'
+import { GreetingRefused, isOutOfReach, type NodeLink } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
-import { failureReply, isError } from '../replies.ts'
+import { failureReply, isError, isNoAuth } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
 import { Errand, PATIENCE_MS } from './errand.ts'
 
 const RETRY_PAUSE_MS = 100
+/** Errors that PING gets only once the login is checked, and that of a server without PING. */
+const AFTER_LOGIN = /^-(NOPERM|BUSY|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|ERR unknown command)/
 
-/** Takes the commands of one application's connection to the nodes, as the user that it has logged in as. */
+/** Takes the commands of one application's connection to the nodes, over one link for each, as the user that it has logged in as. */
 export class Courier {
   readonly parts: ProxyParts
+  readonly port: ClientPort
   readonly visitor: Visitor
   greeting: Greeting
-  /** For blocking commands and transactions, which hold up a link or leave something on it. */
-  ownLinks: LinkSet
-  isClosed = false
-  #share: { readonly links: LinkSet; release(): void }
+  /** Of replies that nodes have given and the application has not got yet. */
+  replyBytes = 0
+  /** Where a command waits that may block. */
+  blockedLink: NodeLink | undefined
+  readonly #links = new Map<NodeAddress, NodeLink>()
   readonly #unlisten: () => void
 
-  constructor(parts: ProxyParts, visitor: Visitor) {
+  constructor(parts: ProxyParts, port: ClientPort, visitor: Visitor) {
     this.parts = parts
+    this.port = port
     this.visitor = visitor
     this.greeting = parts.greeting
-    this.#share = parts.pool.borrow(parts.greeting)
-    this.ownLinks = new LinkSet(parts.path, parts.greeting)
-    this.#unlisten = parts.map.onRead((gone) => gone.forEach((node) => this.ownLinks.closeIfSilent(node)))
+    this.#unlisten = parts.map.onRead((gone) => gone.forEach((node) => this.#links.get(node)?.closeIfSilent()))
   }
-
-  readonly isWanted = (): boolean => !this.isClosed
 
   factsOf(name: string, args: readonly Bytes[]): CommandFacts {
     return factsOf(name, args, this.parts.map.commands)
   }
 
+  /** A link that was lost is replaced. @param node from the slot map, which has one object for each address */
+  linkTo(node: NodeAddress): NodeLink {
+    const known = this.#links.get(node)
+    if (known?.isUsable === true) return known
+    known?.close()
+    const link = this.port.links.open(node, this.greeting)
+    this.#links.set(node, link)
+    // A node closes the links of a user who is deleted.
+    link.onClosed(() => (this.port.hasLogin = false))
+    return link
+  }
+
   errand(command: CommandFacts, node?: NodeAddress): Errand {
-    return new Errand(command, this.parts, command.mayBlock ? this.ownLinks : this.#share.links, this.visitor, node)
+    return new Errand(command, this, node)
   }
 
   /** The reply of the node that serves the command's slot, or of any primary if it has none. */
   ask(command: CommandFacts): Promise<Bytes> {
-    return this.errand(command).finish(this.isWanted)
+    return this.errand(command).finish()
+  }
+
+  /** Waits for the next reading of the table. @returns false if the command must not be tried again */
+  async mayRetry(startedAtMs: number): Promise<boolean> {
+    const { map } = this.parts
+    if (performance.now() - startedAtMs > PATIENCE_MS) return false
+    map.searchBetterSource()
+    return this.port.presence.mayRetryAfter(() => Promise.all([map.refresh(), delay(RETRY_PAUSE_MS)]))
   }
 
   /**
@@ -55,54 +78,82 @@ export class Courier {
     const startedAtMs = performance.now()
     const replies = new Map<NodeAddress, Bytes>()
     // Nodes don't redirect commands without keys, so nothing else would tell of a new primary.
-    for (await map.refresh(0); ; await map.refresh()) {
+    await map.refresh(0)
+    for (;;) {
       const { primaries } = map
-      const errands = await Promise.all(primaries.filter((node) => !replies.has(node)).map((node) => new Promise<Errand>((resolve) => this.errand(command, node).send(resolve))))
+      const errands = await Promise.all(primaries.filter((node) => !replies.has(node)).map((node) => this.errand(command, node).attempt()))
       for (const { node, reply } of errands) if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
       const late = errands.filter(({ node }) => !replies.has(node))
       const all = primaries.map((node) => replies.get(node)!)
       if (late.length === 0) return all.find(isError) ?? all
       const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
       if (hopeless !== undefined) return hopeless
-      if (this.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return late[0]!.finish(() => false)
+      if (!(await this.mayRetry(startedAtMs))) return late[0]!.lastReply()
     }
+  }
+
+  /** Asks any primary something that changes no data, and is not the application's own command. @param slot its owner is asked first */
+  probe(args: readonly Bytes[], slot?: CommandFacts['slot']): Promise<Bytes> {
+    const owner = typeof slot === 'number' ? this.parts.map.ownerOf(slot) : undefined
+    return this.#askAny(owner ?? this.#linkedNode(), (node) => this.linkTo(node).ask(args))
+  }
+
+  /** @returns the error reply if the application has to log in first */
+  async checkLogin(slot?: CommandFacts['slot']): Promise<Bytes | undefined> {
+    const reply = await this.probe(['PING'], slot)
+    this.port.hasLogin = !isError(reply) || AFTER_LOGIN.test(reply)
+    return this.port.hasLogin ? undefined : reply
   }
 
   /**
-   * Sends a command that changes the greeting, and takes the new greeting if the node accepts it. That happens on a new link: a shared one
-   * would still work with a password that is no longer valid.
+   * Sends a command that changes the greeting, and takes the new greeting if the node accepts it. Each other node checks it when it is
+   * next needed. @param watching the node of a WATCH, whose link has to stay
    */
-  async greet(args: readonly Bytes[], greeting: Greeting): Promise<Bytes> {
-    const { map, path } = this.parts
-    const startedAtMs = performance.now()
-    for (;;) {
-      const link = new NodeLink(map.home, path, this.greeting)
-      const reply = await link.ask(args).catch((failure: Error) => failure).finally(() => link.close())
-      if (typeof reply === 'string') {
-        // New links would end a WATCH.
-        if (!isError(reply) && keyOf(greeting) !== keyOf(this.greeting)) this.take(greeting)
-        return reply
-      }
-      if (reply instanceof GreetingRefused) return reply.reply
-      if (this.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return failureReply(reply)
-      await Promise.all([map.refresh(), new Promise((resolve) => setTimeout(resolve, RETRY_PAUSE_MS))])
-    }
+  async greet(args: readonly Bytes[], greeting: Greeting, watching: NodeAddress | undefined): Promise<Bytes> {
+    const replacesLogin = this.greeting.auth !== undefined && greeting.auth !== this.greeting.auth
+    let asked: NodeLink | undefined
+    const reply = await this.#askAny(watching ?? this.#linkedNode(), (node) => {
+      // The old password may have expired, which is why the application sends a new one.
+      const isSpare = replacesLogin && this.#links.get(node)?.isUsable !== true
+      const link = (asked = isSpare ? this.port.links.open(node, firstGreeting(undefined)) : this.linkTo(node))
+      return link.ask(args).finally(() => (isSpare ? link.close() : undefined))
+    })
+    if (!isError(reply)) this.take(greeting, asked)
+    // Before 7.2, a HELLO whose later option is wrong has logged in all the same.
+    else if (args.length > 5 && !isNoAuth(reply) && !reply.startsWith('-WRONGPASS')) asked?.close()
+    this.port.hasLogin ||= !isError(reply) && asked!.isUsable
+    return reply
   }
 
-  take(greeting: Greeting): void {
-    if (this.isClosed) return
-    const before = this.#share
+  /** @param greeted a link that has the new greeting already */
+  take(greeting: Greeting, greeted: NodeLink | undefined): void {
+    if (keyOf(greeting) !== keyOf(this.greeting)) this.closeLinks(greeted)
     this.greeting = greeting
-    this.#share = this.parts.pool.borrow(greeting)
-    before.release()
-    this.ownLinks.close()
-    this.ownLinks = new LinkSet(this.parts.path, greeting)
+  }
+
+  closeLinks(except?: NodeLink): void {
+    for (const link of this.#links.values()) if (link !== except) link.close()
   }
 
   close(): void {
-    this.isClosed = true
     this.#unlisten()
-    this.#share.release()
-    this.ownLinks.close()
+  }
+
+  #linkedNode(): NodeAddress {
+    const { home, primaries } = this.parts.map
+    return [home, ...primaries].find((node) => this.#links.get(node)?.isUsable === true) ?? home
+  }
+
+  /** Tries each primary in turn. */
+  async #askAny(first: NodeAddress, ask: (node: NodeAddress) => Promise<Bytes>): Promise<Bytes> {
+    const startedAtMs = performance.now()
+    for (let nodes = [first, ...this.parts.map.primaries.filter((node) => node !== first)]; ; ) {
+      if (this.port.presence.isGone) return failureReply(new Error('The connection is closed.'))
+      const reply = await ask(nodes.shift()!).catch((failure: ConnectFailure) => failure)
+      if (typeof reply === 'string') return reply
+      if (reply instanceof GreetingRefused) return reply.reply
+      if (!isOutOfReach(reply) || (nodes.length === 0 && !(await this.mayRetry(startedAtMs)))) return failureReply(reply)
+      if (nodes.length === 0) nodes = [...this.parts.map.primaries]
+    }
   }
 }

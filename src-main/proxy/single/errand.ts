@@ -1,13 +1,13 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { parseRedirect } from '../../explorer/redirect.ts'
-import type { CommandFacts } from '../command-facts.ts'
-import type { LinkSet } from '../link-pool.ts'
-import { GreetingRefused, type NodeLink, type Waiter } from '../node-link.ts'
-import type { ProxyParts } from '../proxy-parts.ts'
+import { parseRedirect, type Redirect } from '../../explorer/redirect.ts'
+import { type CommandFacts, isScript } from '../command-facts.ts'
+import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink, type Waiter } from '../node-link.ts'
 import { errorReply, failureReply, isError, messageOf } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
+import type { Courier } from './courier.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000
@@ -33,16 +33,14 @@ export class Errand implements Attempt, Waiter {
   outcome: Outcome | undefined
   /** The link of the last attempt. */
   link: NodeLink | undefined
-  readonly #parts: ProxyParts
-  readonly #links: LinkSet
+  protected readonly courier: Courier
   #onOutcome: ((errand: Errand) => void) | undefined
 
   /** @param node if it is not the owner of the command's slot */
-  constructor(command: CommandFacts, parts: ProxyParts, links: LinkSet, visitor: Visitor, node?: NodeAddress) {
+  constructor(command: CommandFacts, courier: Courier, node?: NodeAddress) {
     this.command = command
-    this.visitor = visitor
-    this.#parts = parts
-    this.#links = links
+    this.visitor = courier.visitor
+    this.courier = courier
     this.node = node ?? this.#likeliestNode()
   }
 
@@ -51,57 +49,64 @@ export class Errand implements Attempt, Waiter {
     const { outcome } = this
     if (typeof outcome !== 'string') return undefined
     if (!isError(outcome)) return outcome
-    const passing = /^(eval|fcall)/.test(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING
-    return passing.test(outcome) || /^-(MOVED|ASK) /.test(outcome) ? undefined : outcome
+    return (isScript(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING).test(outcome) || this.#redirect !== undefined ? undefined : outcome
   }
 
-  /** Makes one attempt. */
+  /** Makes one attempt, unless the application has gone. */
   send(onOutcome: (errand: Errand) => void): void {
+    const { courier } = this
     this.#onOutcome = onOutcome
+    this.release()
     this.outcome = undefined
     this.sentAtMs = performance.now()
-    this.link = this.#links.to(this.node)
+    if (courier.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
+    this.link = courier.linkTo(this.node)
     if (this.asking) this.link.send(['ASKING'], IGNORED)
     this.write(this.link)
+    if (!this.command.mayBlock) return
+    courier.blockedLink = this.link
+    if (courier.port.presence.hasSentAll) this.link.end()
+  }
+
+  attempt(): Promise<Errand> {
+    return new Promise((resolve) => this.send(resolve))
   }
 
   /** Goes on from the last attempt, if there was one, until there is a reply for the application. */
-  async finish(isWanted: () => boolean): Promise<Bytes> {
-    if (this.outcome === undefined) await this.#attempt()
+  async finish(): Promise<Bytes> {
+    if (this.outcome === undefined) await this.attempt()
     const startedAtMs = performance.now()
     for (let retries = 0; ; retries++) {
       const reply = this.reply ?? this.hopelessReply()
       if (reply !== undefined) return reply
-      if (!isWanted() || performance.now() - startedAtMs > PATIENCE_MS) return this.#lastWord()
-      await this.#chooseNext(retries)
-      await this.#attempt()
+      if (!(await this.#isFromNode())) return this.outcome as Bytes
+      if (performance.now() - startedAtMs > PATIENCE_MS || !(await this.#waitForRetry(retries))) return this.lastReply()
+      this.#chooseNode()
+      await this.attempt()
     }
   }
 
   onReply(reply: Bytes): void {
+    const { courier } = this
     this.outcome = reply
-    this.#parts.recorder.hop(this, reply, performance.now())
+    courier.replyBytes += reply.length
+    courier.port.hasLogin ||= !isError(reply)
+    courier.parts.recorder.hop(this, reply, performance.now())
     this.#onOutcome!(this)
   }
 
   onLost(failure: ConnectFailure, wasSent: boolean): void {
+    const { parts, port } = this.courier
     this.outcome = { failure, wasSent }
-    this.#parts.recorder.hop(this, failure, performance.now())
+    if (!wasSent && isOutOfReach(failure) && !(failure instanceof LinkClosed)) parts.recorder.outages.noteDown(this.node, this.sentAtMs)
+    // That is how a blocked command ends when its client closes.
+    if (!this.command.mayBlock || !port.presence.hasSentAll) parts.recorder.hop(this, failure, performance.now())
     this.#onOutcome!(this)
   }
 
-  protected write(link: NodeLink): void {
-    link.send(this.command.args, this)
-  }
-
-  #attempt(): Promise<unknown> {
-    return new Promise((resolve) => this.send(resolve))
-  }
-
-  #likeliestNode(): NodeAddress {
-    const { slot } = this.command
-    const { map } = this.#parts
-    return (typeof slot === 'number' ? map.ownerOf(slot) : undefined) ?? map.home
+  /** Its last reply no longer counts as held. */
+  release(): void {
+    if (typeof this.outcome === 'string') this.courier.replyBytes -= this.outcome.length
   }
 
   /** The error for a failed attempt that must not be repeated. A write whose reply was lost is one: it may have run. */
@@ -111,22 +116,55 @@ export class Errand implements Attempt, Waiter {
     const { failure, wasSent } = outcome
     if (failure instanceof GreetingRefused) return PASSING.test(failure.reply) ? undefined : failure.reply
     if (wasSent && !this.command.isRead) return failureReply(new Error(`${failure.message} The command may or may not have run.`))
-    return ['unreachable', 'timeout', 'lost', 'tunnel'].includes(failure.reason) ? undefined : failureReply(failure)
+    return isOutOfReach(failure) ? undefined : failureReply(failure)
   }
 
-  /** The application knows no clusters, so it gets no redirect. */
-  #lastWord(): Bytes {
+  /** The error for a command that is not tried again. The application knows no clusters, so it gets no redirect. */
+  lastReply(): Bytes {
     const outcome = this.outcome!
     if (typeof outcome !== 'string') return failureReply(outcome.failure)
-    return PASSING.test(outcome) ? outcome : errorReply(`TRYAGAIN The nodes keep redirecting this command: ${messageOf(outcome)}`)
+    return this.#redirect === undefined ? outcome : errorReply(`TRYAGAIN The nodes keep redirecting this command: ${messageOf(outcome)}`)
   }
 
-  async #chooseNext(retries: number): Promise<void> {
-    const { map } = this.#parts
-    const outcome = this.outcome!
-    const redirect = typeof outcome === 'string' ? parseRedirect(messageOf(outcome), this.node.host) : undefined
-    if (redirect === undefined || retries >= QUICK_HOPS) await new Promise((resolve) => setTimeout(resolve, Math.min(MOST_PAUSE_MS, 2 ** retries)))
-    if (redirect === undefined && !(typeof outcome === 'string' && outcome.startsWith('-TRYAGAIN'))) await map.refresh()
+  protected write(link: NodeLink): void {
+    link.send(this.command.args, this)
+  }
+
+  get #redirect(): Redirect | undefined {
+    const { outcome, command, node } = this
+    const redirect = typeof outcome === 'string' && isError(outcome) ? parseRedirect(messageOf(outcome), node.host) : undefined
+    return isScript(command.name) && redirect?.slot !== command.slot ? undefined : redirect
+  }
+
+  /** A script can return a redirect to any address, where the login must not be sent. */
+  async #isFromNode(): Promise<boolean> {
+    const redirect = this.#redirect
+    return redirect === undefined || !isScript(this.command.name) || (await this.courier.parts.map.membersAmong([redirect.to], this.node.host)).length > 0
+  }
+
+  #likeliestNode(): NodeAddress {
+    const { slot } = this.command
+    const { map } = this.courier.parts
+    return (typeof slot === 'number' ? map.ownerOf(slot) : undefined) ?? map.home
+  }
+
+  /** @returns false if the application has closed its connection */
+  async #waitForRetry(retries: number): Promise<boolean> {
+    const { parts: { map }, port: { presence } } = this.courier
+    const isRedirected = this.#redirect !== undefined
+    if (isRedirected && retries < QUICK_HOPS) return !presence.isGone
+    const isUnserved = !isRedirected && !(typeof this.outcome === 'string' && this.outcome.startsWith('-TRYAGAIN'))
+    return presence.mayRetryAfter(async () => {
+      await delay(Math.min(MOST_PAUSE_MS, 2 ** retries))
+      if (!isUnserved) return
+      if (retries > 0) map.searchBetterSource()
+      await map.refresh()
+    })
+  }
+
+  #chooseNode(): void {
+    const { map } = this.courier.parts
+    const redirect = this.#redirect
     this.node = redirect === undefined ? this.#likeliestNode() : map.node(redirect.to)
     this.asking = redirect?.kind === 'ask'
     if (redirect?.kind === 'moved') map.learn(redirect.slot, this.node)

@@ -9,7 +9,7 @@ import type { KnownScripts } from './known-scripts.ts'
 
 /* What a single endpoint does with commands that have no keys and leave nothing on their connection. */
 
-type Way = (command: CommandFacts, courier: Courier, scripts: KnownScripts) => Promise<Bytes> | Bytes
+type Way = (command: CommandFacts, courier: Courier) => Promise<Bytes> | Bytes
 type Join = (replies: readonly Bytes[]) => Bytes
 
 const anyPrimary: Way = (command, courier) => courier.ask(command)
@@ -39,22 +39,22 @@ const anyKey: Join = (replies) => {
   return keys[randomTurn++ % keys.length] ?? replies[0]!
 }
 
-const info: Way = async (command, courier, scripts) => withText(await harmless(command, courier, scripts), (text) => text.replace(/^((?:redis|server)_mode):cluster/m, '$1:standalone').replace(/^cluster_enabled:1/m, 'cluster_enabled:0'))
+const info: Way = async (command, courier) => withText(await harmless(command, courier), (text) => text.replace(/^((?:redis|server)_mode):cluster/m, '$1:standalone').replace(/^cluster_enabled:1/m, 'cluster_enabled:0'))
 
 function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => void): Way {
-  return async (command, courier, scripts) => {
-    const reply = await allPrimaries(first)(command, courier, scripts)
-    if (!isError(reply)) note(scripts, command.args)
+  return async (command, courier) => {
+    const reply = await allPrimaries(first)(command, courier)
+    if (!isError(reply)) note(courier.parts.scripts, command.args)
     return reply
   }
 }
 
-const scriptExists: Way = (command, courier, scripts) => {
+const scriptExists: Way = (command, courier) => {
   const join: Join = (replies) => {
     const lists = replies.map(elementsOf)
-    return arrayReply(command.args.slice(2).map((sha, at) => integerReply(Number(scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1)))))
+    return arrayReply(command.args.slice(2).map((sha, at) => integerReply(Number(courier.parts.scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1)))))
   }
-  return allPrimaries(join)(command, courier, scripts)
+  return allPrimaries(join)(command, courier)
 }
 
 const WAYS: ReadonlyMap<string, Way> = new Map([
@@ -77,10 +77,10 @@ const WAYS: ReadonlyMap<string, Way> = new Map([
   ...['cluster', 'asking', 'readonly', 'readwrite'].map((name) => [name, noCluster] as const),
 ])
 
-export function runKeyless(command: CommandFacts, courier: Courier, scripts: KnownScripts): Promise<Bytes> | Bytes {
+export function runKeyless(command: CommandFacts, courier: Courier): Promise<Bytes> | Bytes {
   const { name, args } = command
   const way = WAYS.get(name) ?? WAYS.get(`${name}|${asciiLower(args[1] ?? '')}`) ?? (/^help$/i.test(args[1] ?? '') && args.length === 2 && CONTAINERS.has(name) ? harmless : undefined)
-  return way === undefined ? notAvailable(command) : way(command, courier, scripts)
+  return way === undefined ? notAvailable(command) : way(command, courier)
 }
 
 const CONTAINERS: ReadonlySet<string> = new Set(['object', 'xinfo', 'xgroup', 'memory', 'script', 'function', 'pubsub', 'config', 'client', 'acl'])

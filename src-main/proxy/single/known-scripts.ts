@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto'
 import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 
-const MOST_BYTES = 32 * 1024 ** 2
+/** What is kept beside the text of a script. */
+const ENTRY_BYTES = 200
 
 /**
  * The scripts that applications have sent. An application believes in one server, which keeps them. But the next node, or the replica that
@@ -12,22 +13,27 @@ export class KnownScripts {
   /** By SHA-1, the oldest first. */
   readonly #bodies = new Map<string, Bytes>()
   readonly #known = new Set<Bytes>()
+  readonly #mostBytes: number
   #sizeBytes = 0
+
+  constructor(mostBytes: number) {
+    this.#mostBytes = mostBytes
+  }
 
   has(sha: Bytes): boolean {
     return this.#bodies.has(asciiLower(sha))
   }
 
   keep(body: Bytes): void {
-    if (this.#known.has(body)) return
+    if (this.#known.has(body) || body.length > this.#mostBytes / 4) return
     this.#known.add(body)
     this.#bodies.set(createHash('sha1').update(body, 'latin1').digest('hex'), body)
-    this.#sizeBytes += body.length
+    this.#sizeBytes += body.length + ENTRY_BYTES
     for (const [sha, oldest] of this.#bodies) {
-      if (this.#sizeBytes <= MOST_BYTES) return
+      if (this.#sizeBytes <= this.#mostBytes) return
       this.#bodies.delete(sha)
       this.#known.delete(oldest)
-      this.#sizeBytes -= oldest.length
+      this.#sizeBytes -= oldest.length + ENTRY_BYTES
     }
   }
 

@@ -1,11 +1,13 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import type { ClientPort, Turn } from '../client-port.ts'
-import type { CommandFacts } from '../command-facts.ts'
+import type { Turn } from '../client/client-output.ts'
+import { type CommandFacts, isScript } from '../command-facts.ts'
 import { Fifo } from '../fifo.ts'
-import { failureReply } from '../replies.ts'
+import { errorReply, failureReply, isError } from '../replies.ts'
 import type { Courier } from './courier.ts'
 import type { Errand } from './errand.ts'
-import type { KnownScripts } from './known-scripts.ts'
+
+const NOSCRIPT = /^-NOSCRIPT No matching script\.( Please use EVAL\.)?\r\n$/
+const OVERTAKEN = errorReply('TRYAGAIN A node turned this command away, and then ran a later one on the same key. It has not run.')
 
 interface Flight {
   readonly errand: Errand
@@ -18,19 +20,17 @@ interface Flight {
  */
 export class Pipeline {
   readonly #courier: Courier
-  readonly #port: ClientPort
-  readonly #scripts: KnownScripts
   readonly #flights = new Fifo<Flight>()
-  /** Slots with a command under way that a node may turn away while it runs the next one: one with several keys, or EVALSHA. */
+  /** Slots with a command under way that a node may turn away while it runs the next one: one with several keys, or a script. */
   readonly #touchySlots = new Set<number>()
+  /** The later command on the same key whose outcome decides whether the first is sent again. */
+  #awaited: Errand | undefined
   #tableVersion = 0
   #isTroubled = false
   #isRetrying = false
 
-  constructor(courier: Courier, port: ClientPort, scripts: KnownScripts) {
+  constructor(courier: Courier) {
     this.#courier = courier
-    this.#port = port
-    this.#scripts = scripts
   }
 
   /** @returns false if the command has to wait */
@@ -40,7 +40,7 @@ export class Pipeline {
     this.#tableVersion = version
     if (isTouchy(command)) this.#touchySlots.add(slot)
     const errand = this.#courier.errand(command)
-    this.#flights.push({ errand, turn: this.#port.nextTurn() })
+    this.#flights.push({ errand, turn: this.#courier.port.nextTurn() })
     errand.send(this.#onOutcome)
     return true
   }
@@ -48,26 +48,39 @@ export class Pipeline {
   /** Goes on with an errand until it has its reply. A script that the node lacks is sent in full. */
   async finish(errand: Errand): Promise<Bytes> {
     const { name, args } = errand.command
-    const reply = await errand.finish(this.#courier.isWanted)
-    const inFull = reply.startsWith('-NOSCRIPT') ? this.#scripts.spelledOut(name, args) : undefined
-    this.#scripts.noteReply(name, args, reply)
-    return inFull === undefined ? reply : this.#courier.ask({ ...errand.command, args: inFull })
+    const { scripts } = this.#courier.parts
+    const reply = await errand.finish()
+    const inFull = NOSCRIPT.test(reply) ? scripts.spelledOut(name, args) : undefined
+    scripts.noteReply(name, args, reply)
+    if (inFull === undefined || (await hasReturnedNoScript(errand, inFull))) return reply
+    const second = this.#courier.errand({ ...errand.command, args: inFull })
+    return second.finish().finally(() => second.release())
   }
 
   readonly #onOutcome = (errand: Errand): void => {
     if (finalReplyOf(errand) === undefined) this.#isTroubled = true
-    this.#advance()
+    if (this.#awaited === undefined || this.#awaited === errand) this.#advance()
   }
 
   #advance(): void {
     for (let flight = this.#flights.first; flight !== undefined && !this.#isRetrying; flight = this.#flights.first) {
       const { errand } = flight
       if (errand.outcome === undefined) return
-      const reply = finalReplyOf(errand)
-      if (reply === undefined) return this.#retry(errand)
-      if (errand.command.name.startsWith('eval')) this.#scripts.noteReply(errand.command.name, errand.command.args, reply)
-      this.#land(reply)
+      const reply = finalReplyOf(errand) ?? errand.hopelessReply()
+      if (reply !== undefined && errand.command.name.startsWith('eval')) this.#courier.parts.scripts.noteReply(errand.command.name, errand.command.args, reply)
+      const later = reply === undefined ? this.#laterOnSameKey(errand) : []
+      if ((this.#awaited = later.findLast(({ outcome }) => outcome === undefined)) !== undefined) return
+      // Sent again now, it would undo a write that comes after it.
+      const isOvertaken = later.some(({ outcome }) => typeof outcome === 'string' && !isError(outcome))
+      if (reply === undefined && !isOvertaken) return this.#retry(errand)
+      this.#land(reply ?? OVERTAKEN)
     }
+  }
+
+  #laterOnSameKey(first: Errand): Errand[] {
+    const { slot, keys, isRead } = first.command
+    const later = [...this.#flights].slice(1).map(({ errand }) => errand)
+    return later.filter(({ command }) => command.slot === slot && !(isRead && command.isRead) && command.keys.some((key) => keys.includes(key)))
   }
 
   #retry(errand: Errand): void {
@@ -83,14 +96,21 @@ export class Pipeline {
     const { errand, turn } = this.#flights.shift()!
     if (isTouchy(errand.command)) this.#touchySlots.delete(errand.command.slot as number)
     if (this.#flights.size === 0) this.#isTroubled = false
-    this.#port.answer(turn, reply)
+    errand.release()
+    this.#courier.port.answer(turn, reply)
   }
 }
 
 function isTouchy({ keys, name }: CommandFacts): boolean {
-  return keys.length > 1 || name.startsWith('evalsha')
+  return keys.length > 1 || isScript(name)
 }
 
 function finalReplyOf({ reply }: Errand): Bytes | undefined {
-  return reply !== undefined && reply[0] === '-' && reply.startsWith('-NOSCRIPT') ? undefined : reply
+  return reply !== undefined && isError(reply) && NOSCRIPT.test(reply) ? undefined : reply
+}
+
+/** Whether the script has run, and the error is its own. @param inFull its text and arguments */
+async function hasReturnedNoScript({ command, link }: Errand, inFull: readonly Bytes[]): Promise<boolean> {
+  if (!inFull.some((arg) => arg.includes('NOSCRIPT'))) return false
+  return (await link!.ask(['SCRIPT', 'EXISTS', command.args[1]!]).catch(failureReply)) !== '*1\r\n:0\r\n'
 }

@@ -1,20 +1,22 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import type { ClientPort, Session } from '../client-port.ts'
-import type { CommandFacts } from '../command-facts.ts'
+import type { ClientPort } from '../client/client-port.ts'
+import type { Session } from '../client/session.ts'
+import { type CommandFacts, isScript } from '../command-facts.ts'
+import { userOf } from '../greeting.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
-import { arrayReply, bulkReply, errorReply, failureReply, OK } from '../replies.ts'
+import { arrayReply, bulkReply, errorReply, failureReply, isError, OK } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
 import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
 import { notAvailable, runKeyless } from './keyless-commands.ts'
-import type { KnownScripts } from './known-scripts.ts'
 import { Pipeline } from './pipeline.ts'
 import { canBeSplit, runSplit } from './split-commands.ts'
 import { type Kind, Subscriptions } from './subscriptions.ts'
-import { Transaction } from './transaction.ts'
+import { Transaction, whyAborted } from './transaction.ts'
 
 const SUBSCRIBING = /^([ps]?)(un)?subscribe$/
-const SCRIPTING = /^(eval|evalsha|fcall)(_ro)?$/
+/** A server takes them before a login. */
+const WITHOUT_LOGIN: ReadonlySet<string> = new Set(['auth', 'hello', 'quit', 'reset'])
 /** They have keys, but are about more than their slot. */
 const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe', 'sunsubscribe', 'restore-asking', 'cluster'])
 
@@ -22,7 +24,6 @@ const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe
 export class SingleSession implements Session {
   isBlocked = false
   readonly #port: ClientPort
-  readonly #scripts: KnownScripts
   readonly #courier: Courier
   readonly #pipeline: Pipeline
   readonly #transaction: Transaction
@@ -31,14 +32,29 @@ export class SingleSession implements Session {
   /** A command runs that nothing else may run beside. */
   #isBusy = false
 
-  constructor(parts: ProxyParts, port: ClientPort, visitor: Visitor, scripts: KnownScripts) {
+  constructor(parts: ProxyParts, port: ClientPort, visitor: Visitor) {
     this.#port = port
-    this.#scripts = scripts
-    this.#courier = new Courier(parts, visitor)
-    this.#pipeline = new Pipeline(this.#courier, port, scripts)
-    this.#transaction = new Transaction(this.#courier, scripts)
-    this.#subscriptions = new Subscriptions(this.#courier, port)
+    this.#courier = new Courier(parts, port, visitor)
+    this.#pipeline = new Pipeline(this.#courier)
+    this.#transaction = new Transaction(this.#courier)
+    this.#subscriptions = new Subscriptions(this.#courier)
     this.#connection = new ConnectionCommands(this.#courier)
+  }
+
+  get heldBytes(): number {
+    return this.#courier.replyBytes + this.#transaction.heldBytes + this.#subscriptions.heldBytes + this.#connection.heldBytes
+  }
+
+  get queued(): Session['queued'] {
+    return this.#transaction.queued
+  }
+
+  checkLogin(): Promise<Bytes | undefined> {
+    return this.#courier.checkLogin()
+  }
+
+  endInput(): void {
+    this.#courier.blockedLink?.end()
   }
 
   take(name: string, args: readonly Bytes[]): boolean {
@@ -48,13 +64,13 @@ export class SingleSession implements Session {
     const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening
     if (isPlain && typeof command.slot === 'number') return this.#pipeline.send(command, command.slot)
     if (!this.#port.isIdle) return false
-    if (refusal !== undefined) this.#transaction.spoil()
-    this.#runAlone(command, refusal ?? this.#run(command))
+    this.#runAlone(command, refusal === undefined ? this.#runIfLoggedIn(command) : this.#refuse(command, refusal))
     return true
   }
 
   close(): void {
     this.#courier.close()
+    if (this.#transaction.isOpen) this.#transaction.discard()
     this.#subscriptions.close()
   }
 
@@ -69,15 +85,39 @@ export class SingleSession implements Session {
     this.#isBusy = true
     this.isBlocked = mayBlock
     void reply.catch(failureReply).then((bytes) => {
+      // A server closes without a reply when the input of a blocked client ends.
+      if (mayBlock && this.#port.presence.hasSentAll && this.#courier.blockedLink?.isClosed === true && isError(bytes)) return this.#port.close()
       this.#isBusy = this.isBlocked = false
+      this.#courier.replyBytes = 0
+      this.#courier.blockedLink = undefined
       this.#port.answer(turn, bytes)
     })
   }
 
+  /** The proxy answers many commands itself, but not before a node has shown that it would. */
+  #runIfLoggedIn(command: CommandFacts): Promise<Bytes> | Bytes {
+    const { name, args, slot } = command
+    if (name === 'client') this.#courier.parts.recorder.noteName(this.#courier.visitor, args)
+    if (this.#port.hasLogin || WITHOUT_LOGIN.has(name) || !this.#courier.parts.map.commands.accepts(args)) return this.#run(command)
+    return this.#courier.checkLogin(slot).then((refusal) => (refusal === undefined ? this.#run(command) : this.#refuse(command, refusal)))
+  }
+
+  #refuse({ name }: CommandFacts, refusal: Bytes): Bytes {
+    if (name === 'exec' && this.#transaction.isOpen) this.#transaction.discard()
+    this.#transaction.spoil()
+    return name === 'exec' ? whyAborted(refusal) : refusal
+  }
+
+  async #greet(command: CommandFacts): Promise<Bytes> {
+    const user = userOf(this.#courier.greeting)
+    const reply = await this.#connection.greet(command, this.#transaction.watchingNode)
+    if (userOf(this.#courier.greeting) !== user) this.#subscriptions.renew()
+    return reply
+  }
+
   #run(command: CommandFacts): Promise<Bytes> | Bytes {
     const { name, args } = command
-    const { map, recorder } = this.#courier.parts
-    if (name === 'client') recorder.noteName(this.#courier.visitor, args)
+    const { map } = this.#courier.parts
     if (name === 'quit') return this.#quit()
     if (!map.commands.accepts(args)) return this.#runWrong(command)
     if (name === 'reset') return this.#reset()
@@ -86,16 +126,16 @@ export class SingleSession implements Session {
     const transactional = this.#runTransactional(command)
     if (transactional !== undefined) return transactional
     if (subscribing !== null) return this.#subscriptions[subscribing[2] === undefined ? 'subscribe' : 'unsubscribe'](subscribing[1] as Kind, args.slice(1))
-    if (name === 'auth' || name === 'hello' || name === 'select') return this.#connection.greet(command)
+    if (name === 'auth' || name === 'hello' || name === 'select') return this.#greet(command)
     if (name === 'client') return this.#connection.client(command)
     if (command.slot === 'mixed' && canBeSplit(command)) return runSplit(command, this.#courier)
     if (this.#isRouted(command)) return this.#pipeline.finish(this.#courier.errand(command))
-    return command.hasKeys && name !== 'cluster' ? notAvailable(command) : runKeyless(command, this.#courier, this.#scripts)
+    return command.hasKeys && name !== 'cluster' ? notAvailable(command) : runKeyless(command, this.#courier)
   }
 
   /** Keys that are in several slots, or that the table can't find, go to any node: it refuses or redirects the command. */
   #isRouted({ name, args, hasKeys }: CommandFacts): boolean {
-    return !NOT_ROUTED.has(name) && (hasKeys || SCRIPTING.test(name) || this.#courier.parts.map.commands.takesKeys(args))
+    return !NOT_ROUTED.has(name) && (hasKeys || isScript(name) || this.#courier.parts.map.commands.takesKeys(args))
   }
 
   /** @returns undefined if the command has nothing to do with a transaction */

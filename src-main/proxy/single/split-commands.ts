@@ -7,16 +7,17 @@ import type { Courier } from './courier.ts'
 
 interface Splitting {
   readonly wordsPerKey: number
+  readonly isWrite: boolean
   /** @param positions for each reply, which keys of the command it is about */
   join(replies: readonly Bytes[], positions: readonly (readonly number[])[]): Bytes
 }
 
-const SUM: Splitting = { wordsPerKey: 1, join: (replies) => integerReply(replies.reduce((sum, reply) => sum + integerOf(reply), 0)) }
+const SUM: Splitting = { wordsPerKey: 1, isWrite: false, join: (replies) => integerReply(replies.reduce((sum, reply) => sum + integerOf(reply), 0)) }
 
 const SPLITTINGS: ReadonlyMap<string, Splitting> = new Map([
-  ['del', SUM], ['unlink', SUM], ['exists', SUM], ['touch', SUM],
-  ['mset', { wordsPerKey: 2, join: () => OK }],
-  ['mget', { wordsPerKey: 1, join: inOrderOfKeys }],
+  ['del', { ...SUM, isWrite: true }], ['unlink', { ...SUM, isWrite: true }], ['exists', SUM], ['touch', SUM],
+  ['mset', { wordsPerKey: 2, isWrite: true, join: () => OK }],
+  ['mget', { wordsPerKey: 1, isWrite: false, join: inOrderOfKeys }],
 ])
 
 /** Whether a command with keys in several slots can be done as one command for each slot. */
@@ -26,7 +27,10 @@ export function canBeSplit({ name, args }: CommandFacts): boolean {
 
 /** Runs the parts side by side. They are not one step: if one fails, the others have run all the same, and the reply is its error. */
 export async function runSplit({ name, args }: CommandFacts, courier: Courier): Promise<Bytes> {
-  const { wordsPerKey, join } = SPLITTINGS.get(name)!
+  const { wordsPerKey, isWrite, join } = SPLITTINGS.get(name)!
+  // A server refuses the whole command if one key is forbidden. A node checks that before it sees that they are in several slots.
+  const check = isWrite ? await courier.probe(args, keySlot(args[1]!)) : undefined
+  if (check !== undefined && !/^-(CROSSSLOT|MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING) /.test(check)) return check
   const bySlot = new Map<number, { readonly args: Bytes[]; readonly positions: number[] }>()
   for (let at = 1; at < args.length; at += wordsPerKey) {
     const slot = keySlot(args[at]!)

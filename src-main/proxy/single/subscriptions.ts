@@ -1,17 +1,22 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
+import { argumentText } from '../../explorer/command-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { ClientPort } from '../client-port.ts'
-import { GreetingRefused, NodeLink } from '../node-link.ts'
+import type { ClientPort } from '../client/client-port.ts'
+import { sizeBytesOf } from '../client/memory-budget.ts'
+import { GreetingRefused, LinkClosed, type NodeLink } from '../node-link.ts'
 import { elementsOf } from '../reply-cutter.ts'
-import { arrayReply, bulkReply, bytesOf, failureReply, integerReply, isError, nilReply } from '../replies.ts'
+import { arrayReply, bulkReply, bytesOf, failureReply, integerReply, isError, messageOf, nilReply } from '../replies.ts'
 import type { Courier } from './courier.ts'
-import { PATIENCE_MS } from './errand.ts'
+import { MessageCopies } from './message-copies.ts'
 
 /** The letter before `subscribe`: channels, patterns and shard channels. */
 export type Kind = '' | 'p' | 's'
 
 const MESSAGE = /^\*[34]\r\n\$[78]\r\n[ps]?message\r\n/
+/** The first name in a message is that of the subscription. */
+const FROM_ALL_PRIMARIES = /^\*[34]\r\n\$[78]\r\np?message\r\n\$\d+\r\n__key/
+const PASSING = /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|BUSY|ERR max number)/
 const SHARD_ENDED = '*3\r\n$12\r\nsunsubscribe\r\n'
 
 /** For each name that the application has subscribed to, the links on which the proxy has. */
@@ -24,17 +29,24 @@ type Held = Map<Bytes, Set<NodeLink>>
 export class Subscriptions {
   readonly #held: Readonly<Record<Kind, Held>> = { '': new Map(), p: new Map(), s: new Map() }
   readonly #links = new Map<NodeAddress, NodeLink>()
+  readonly #copies = new MessageCopies()
   readonly #courier: Courier
   readonly #port: ClientPort
   /** The shard channel that the proxy is leaving just now. Nodes also end such subscriptions by themselves, in the same words. */
   #leaving: Bytes | undefined
   #work: Promise<unknown> = Promise.resolve()
   #changeCount = 0
+  #nameBytes = 0
+  #isFollowing = false
   #unlisten: (() => void) | undefined
 
-  constructor(courier: Courier, port: ClientPort) {
+  constructor(courier: Courier) {
     this.#courier = courier
-    this.#port = port
+    this.#port = courier.port
+  }
+
+  get heldBytes(): number {
+    return this.#nameBytes + this.#copies.heldBytes
   }
 
   get isActive(): boolean {
@@ -49,8 +61,11 @@ export class Subscriptions {
       const added: Bytes[] = []
       let confirmations = ''
       for (const name of names) {
-        if (!held.has(name)) added.push(name)
-        if (!held.has(name)) held.set(name, new Set())
+        if (!held.has(name)) {
+          added.push(name)
+          held.set(name, new Set())
+          this.#nameBytes += sizeBytesOf([name])
+        }
         const refusal = await this.#placePatiently(kind, name)
         if (refusal !== undefined) return this.#leaveAll(kind, added).then(() => refusal)
         confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
@@ -64,7 +79,14 @@ export class Subscriptions {
     return this.#change(async () => (await this.#leaveAll(kind, names.length > 0 ? names : [...this.#held[kind].keys()])) || this.#confirmation(`${kind}unsubscribe`, undefined, kind))
   }
 
+  /** For another user. What that one may not subscribe to ends the connection. */
+  renew(): void {
+    for (const link of this.#links.values()) link.close()
+    this.#follow([])
+  }
+
   close(): void {
+    this.#nameBytes = 0
     this.#unlisten?.()
     this.#unlisten = undefined
     for (const held of Object.values(this.#held)) held.clear()
@@ -86,18 +108,26 @@ export class Subscriptions {
 
   #follow(gone: readonly NodeAddress[]): void {
     for (const node of gone) this.#links.get(node)?.close()
+    if (this.#isFollowing) return
+    this.#isFollowing = true
     void this.#inTurn(async () => {
-      for (const kind of ['', 'p', 's'] as const) for (const name of [...this.#held[kind].keys()]) await this.#place(kind, name)
+      this.#isFollowing = false
+      for (const kind of ['', 'p', 's'] as const) for (const name of [...this.#held[kind].keys()]) await this.#placeAgain(kind, name)
     })
+  }
+
+  /** A server closes the connection of a subscriber who has lost the right. */
+  async #placeAgain(kind: Kind, name: Bytes): Promise<void> {
+    const failure = await this.#place(kind, name)
+    if (typeof failure === 'string' && !PASSING.test(failure) && !this.#port.isClosed) this.#port.disconnect(`a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`)
   }
 
   async #placePatiently(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
     const startedAtMs = performance.now()
     for (;;) {
       const failure = await this.#place(kind, name)
-      const isPassing = typeof failure === 'string' ? /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING) /.test(failure) : failure !== undefined
-      if (!isPassing || this.#courier.isClosed || performance.now() - startedAtMs > PATIENCE_MS) return typeof failure === 'object' ? failureReply(failure) : failure
-      await this.#courier.parts.map.refresh()
+      const isPassing = typeof failure === 'string' ? PASSING.test(failure) : failure !== undefined
+      if (!isPassing || !(await this.#courier.mayRetry(startedAtMs))) return typeof failure === 'object' ? failureReply(failure) : failure
     }
   }
 
@@ -107,6 +137,7 @@ export class Subscriptions {
     if (links === undefined) return undefined
     for (const link of links) if (link.isClosed) links.delete(link)
     for (const node of this.#nodesFor(kind, name, links)) {
+      if (this.#held[kind].get(name) !== links) return undefined
       const link = this.#linkTo(node)
       if (links.has(link)) continue
       const reply = await link.ask([`${kind}subscribe`, name]).catch((failure: Error) => (failure instanceof GreetingRefused ? failure.reply : failure))
@@ -129,7 +160,7 @@ export class Subscriptions {
     let confirmations = ''
     for (const name of names) {
       const links = this.#held[kind].get(name) ?? []
-      this.#held[kind].delete(name)
+      if (this.#held[kind].delete(name)) this.#nameBytes -= sizeBytesOf([name])
       this.#leaving = kind === 's' ? name : undefined
       // A link that is lost has no subscriptions left.
       for (const link of links) await link.ask([`${kind}unsubscribe`, name]).catch(() => undefined)
@@ -143,11 +174,14 @@ export class Subscriptions {
     const known = this.#links.get(node)
     if (known !== undefined) return known
     const { parts, greeting } = this.#courier
-    const link = new NodeLink(node, parts.path, { ...greeting, protocol: 2 })
+    const link = this.#port.links.open(node, { ...greeting, protocol: 2 })
     link.takesPush = (reply) => this.#takePush(reply, link)
-    link.onClosed(() => {
+    link.onClosed((failure) => {
       this.#links.delete(node)
-      if (this.isActive) void parts.map.refresh()
+      if (!this.isActive || failure instanceof LinkClosed) return
+      // To subscribe again would hide that the node has thrown messages away (client-output-buffer-limit).
+      if (link.isOpen && this.#port.links.wasPausedRecently) this.#port.disconnect('it read its messages too slowly, and a node has dropped its subscriptions')
+      else void parts.map.refresh()
     })
     this.#links.set(node, link)
     return link
@@ -155,6 +189,7 @@ export class Subscriptions {
 
   #takePush(reply: Bytes, link: NodeLink): boolean {
     if (MESSAGE.test(reply)) {
+      if (FROM_ALL_PRIMARIES.test(reply) && this.#copies.isCopy(reply, link, performance.now())) return true
       const message = this.#courier.greeting.protocol === 3 ? `>${reply.slice(1)}` : reply
       // A message must not overtake the confirmation of its subscription.
       if (this.#changeCount > 0) this.#port.say(message)

@@ -1,14 +1,16 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
 import type { ConnectFailure } from '../../explorer/connect-failure.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { slotOfKeys } from '../../explorer/redirect.ts'
+import { sizeBytesOf } from '../client/memory-budget.ts'
 import type { CommandFacts } from '../command-facts.ts'
-import type { NodeLink } from '../node-link.ts'
+import { LinkClosed, type NodeLink } from '../node-link.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { errorReply, isError, messageOf, OK } from '../replies.ts'
 import type { Courier } from './courier.ts'
 import { Errand } from './errand.ts'
 import { notAvailable } from './keyless-commands.ts'
-import type { KnownScripts } from './known-scripts.ts'
 
 export const CROSSSLOT = errorReply("CROSSSLOT Keys in request don't hash to the same slot")
 const EXECABORT = errorReply('EXECABORT Transaction discarded because of previous errors.')
@@ -26,6 +28,10 @@ class TransactionErrand extends Errand {
   }
 
   #writeQueued(link: NodeLink): void {
+    if (this.courier.port.presence.isGone) {
+      link.close()
+      return this.onLost(new LinkClosed(this.node), false)
+    }
     let refusal: Bytes | undefined
     for (const args of this.queued) link.send(args, { onReply: (reply) => void (refusal ??= isError(reply) ? reply : undefined), onLost: () => undefined })
     link.send(['EXEC'], { onReply: (reply) => this.onReply(refusal === undefined ? reply : whyAborted(refusal)), onLost: (failure, wasSent) => this.onLost(failure, wasSent) })
@@ -33,26 +39,34 @@ class TransactionErrand extends Errand {
 }
 
 /** A redirect stays one, so that the whole transaction is sent again. */
-function whyAborted(refusal: Bytes): Bytes {
+export function whyAborted(refusal: Bytes): Bytes {
   return /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|CROSSSLOT) /.test(refusal) ? refusal : errorReply(`EXECABORT Transaction discarded because of: ${messageOf(refusal)}`)
 }
 
 /** WATCH, MULTI and EXEC of one connection. The proxy keeps the commands until EXEC, because only their keys tell which node is to run them. */
 export class Transaction {
+  /** Of its commands, and of its WATCH commands. */
+  heldBytes = 0
   readonly #courier: Courier
-  readonly #scripts: KnownScripts
   #queued: CommandFacts[] | undefined
   #isSpoilt = false
   /** The WATCH commands that nodes have accepted. */
   #watches: Errand[] = []
 
-  constructor(courier: Courier, scripts: KnownScripts) {
+  constructor(courier: Courier) {
     this.#courier = courier
-    this.#scripts = scripts
   }
 
   get isOpen(): boolean {
     return this.#queued !== undefined
+  }
+
+  get queued(): (readonly Bytes[])[] {
+    return (this.#queued ?? []).map(({ args }) => args)
+  }
+
+  get watchingNode(): NodeAddress | undefined {
+    return this.#watches[0]?.node
   }
 
   begin(): Bytes {
@@ -68,21 +82,26 @@ export class Transaction {
 
   queue(command: CommandFacts, isRouted: boolean): Bytes {
     const refusal = command.slot === 'mixed' ? CROSSSLOT : isRouted || QUEUED_WITHOUT_KEYS.has(command.name) ? undefined : notAvailable(command, 'in a transaction ')
-    if (refusal === undefined) this.#queued!.push(command)
-    else this.spoil()
+    if (refusal !== undefined) this.spoil()
+    else if (!this.#isSpoilt) {
+      this.#queued!.push(command)
+      this.heldBytes += sizeBytesOf(command.args)
+    }
     return refusal ?? '+QUEUED\r\n'
   }
 
   async watch(command: CommandFacts): Promise<Bytes> {
     if (this.isOpen) return errorReply('ERR WATCH inside MULTI is not allowed')
-    const { parts, ownLinks, visitor, isWanted } = this.#courier
-    const errand = new Errand({ ...command, isRead: true }, parts, ownLinks, visitor)
-    const reply = await errand.finish(isWanted)
-    if (!isError(reply)) this.#watches.push(errand)
+    const errand = this.#courier.errand({ ...command, isRead: true })
+    const reply = await errand.finish()
+    if (isError(reply)) return reply
+    this.#watches.push(errand)
+    this.heldBytes += sizeBytesOf(command.args)
     return reply
   }
 
   unwatch(): Bytes {
+    this.heldBytes = 0
     for (const link of new Set(this.#watches.splice(0).map(({ link }) => link!))) link.send(['UNWATCH'], { onReply: () => undefined, onLost: () => undefined })
     return OK
   }
@@ -101,29 +120,31 @@ export class Transaction {
     const slot = slotOfKeys(keys)
     const reply = this.#isSpoilt ? EXECABORT : slot === 'mixed' ? this.#refuseCrossSlot({ ...exec, keys }) : await this.#send({ ...exec, keys, slot, isRead: false }, queued)
     this.discard()
-    if (reply[0] === '*' && queued.some(({ name }) => name.startsWith('eval'))) elementsOf(reply).forEach((element, at) => this.#scripts.noteReply(queued[at]!.name, queued[at]!.args, element))
+    if (reply[0] === '*' && queued.some(({ name }) => name.startsWith('eval'))) elementsOf(reply).forEach((element, at) => this.#courier.parts.scripts.noteReply(queued[at]!.name, queued[at]!.args, element))
     return reply
   }
 
   #refuseCrossSlot(command: CommandFacts): Bytes {
     const { parts, visitor } = this.#courier
     const nowMs = performance.now()
-    parts.recorder.hop({ command, visitor, node: parts.map.home, asking: false, sentAtMs: nowMs }, CROSSSLOT, nowMs)
+    const [first] = command.keys as [Bytes]
+    const other = command.keys.find((key) => keySlot(key) !== keySlot(first))!
+    parts.recorder.hop({ command: { ...command, args: ['MULTI', '...', first, '...', other, '...', 'EXEC'] }, visitor, node: parts.map.home, asking: false, sentAtMs: nowMs }, CROSSSLOT, nowMs)
     return CROSSSLOT
   }
 
   async #send(command: CommandFacts, queued: readonly CommandFacts[]): Promise<Bytes> {
-    const { parts, ownLinks, visitor, isWanted, greeting } = this.#courier
+    const { parts, greeting } = this.#courier
     const [watch] = this.#watches
-    const errand = new TransactionErrand(command, parts, ownLinks, visitor, watch?.node)
-    errand.queued = queued.map(({ name, args }) => this.#scripts.spelledOut(name, args) ?? args)
-    if (watch === undefined) return errand.finish(isWanted)
+    const errand = new TransactionErrand(command, this.#courier, watch?.node)
+    errand.queued = queued.map(({ name, args }) => parts.scripts.spelledOut(name, args) ?? args)
+    if (watch === undefined) return errand.finish()
     // Only the link that has watched knows whether the keys have changed. If it can't run the transaction, they count as changed.
     const changed = greeting.protocol === 3 ? '_\r\n' : '*-1\r\n'
-    if (this.#watches.some(({ link }) => link !== watch.link || link!.isClosed)) return changed
+    if (this.#watches.some(({ link }) => link !== watch.link || !link!.isUsable)) return changed
     errand.asking = watch.asking
-    await new Promise((resolve) => errand.send(resolve))
+    await errand.attempt()
     const mayHaveRun = typeof errand.outcome === 'object' && errand.outcome.wasSent
-    return errand.reply ?? (mayHaveRun ? errand.finish(isWanted) : changed)
+    return errand.reply ?? (mayHaveRun ? errand.finish() : changed)
   }
 }

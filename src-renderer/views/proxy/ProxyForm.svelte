@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import { PROXY_MEMORY_MB } from '../../../src-main/contract/proxy.ts'
   import Icon from '../../components/Icon.svelte'
   import { getApp } from '../../state/app.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
@@ -37,6 +38,7 @@
       <label class="field"><span>{text.files[file]}</span><input class="input mono" spellcheck="false" autocomplete="off" required={file !== 'caFile'} data-testid="proxy-{file}" bind:value={desk.form[file]} /></label>
     {/each}
   {/if}
+  <NumberField label={text.memory} unit="MB" value={desk.form.maxMemoryMb} least={PROXY_MEMORY_MB.least} most={PROXY_MEMORY_MB.most} testId="proxy-memory" onchoose={(sizeMb) => (desk.form.maxMemoryMb = sizeMb!)} />
 </form>
 
 <style>

@@ -1,14 +1,15 @@
 <script lang="ts">
   import type { ProxyState } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../components/FindingCard.svelte'
-  import { formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatClock, formatCount, formatDuration, formatShare } from '../../model/quantities.ts'
+  import { formatAddress } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import SkewBars from '../lab/SkewBars.svelte'
 
   const { proxy, connectionId }: { proxy: ProxyState; connectionId: string } = $props()
   const app = getApp()
   const text = $derived(app.messages.proxy.report)
-  const { totals, findings, hotSlots, libraries } = $derived(proxy.report)
+  const { totals, findings, hotSlots, libraries, outages } = $derived(proxy.report)
   const figures = $derived([
     ['commands', formatCount(totals.commands)],
     ['redirects', formatShare((totals.moved + totals.ask) / Math.max(1, totals.commands))],
@@ -30,6 +31,13 @@
 <dl>
   {#each figures as [name, figure] (name)}<div><dt>{text.figures[name]}</dt><dd data-testid="proxy-{name}">{figure}</dd></div>{/each}
 </dl>
+{#each outages as { node, successor, sinceMs, lengthMs, isOver, closedConnections }, at (at)}
+  {@const length = lengthMs === 0 ? undefined : formatDuration(lengthMs)}
+  <FindingCard tone="note" code="outage">
+    <strong>{formatClock(sinceMs)} · {successor === undefined ? text.unreachable(formatAddress(node), formatDuration(lengthMs), isOver) : text.failover(formatAddress(node), formatAddress(successor), length)}</strong>
+    <p>{closedConnections === 0 ? '' : text.closed(formatCount(closedConnections))}{text.follows}</p>
+  </FindingCard>
+{/each}
 {#each findings as finding (`${finding.code} ${finding.library}`)}
   <FindingCard tone={finding.level === 'problem' ? 'warn' : 'note'} code={finding.code}>
     <strong>{finding.library === '' ? '' : `${finding.library} · `}{text.seen(finding)}{app.messages.app.colon}{formatCount(finding.count)} ({formatShare(finding.share)})</strong>
@@ -38,7 +46,11 @@
     {#if finding.setting !== undefined}<p>{text.setting(finding.library)}<code>{finding.setting}</code></p>{/if}
   </FindingCard>
 {:else}
-  <FindingCard tone={totals.commands === 0 ? 'note' : 'ok'} code="none"><strong>{totals.commands === 0 ? text.waiting : text.nothing}</strong></FindingCard>
+  {#if totals.commands === 0}
+    <FindingCard tone="note" code="none"><strong>{text.waiting}</strong></FindingCard>
+  {:else if outages.length === 0}
+    <FindingCard tone="ok" code="none"><strong>{text.nothing}</strong><p>{text.notSeen}</p></FindingCard>
+  {/if}
 {/each}
 {#if hotSlots.length > 0}
   <SkewBars heading={text.hotSlots} total={totals.commands} bars={hotSlots.slice(0, 5).map(({ slot, key, commands }) => ({ label: key, note: app.messages.lab.skew.slot(slot), count: commands }))} />

@@ -1,0 +1,86 @@
+import type { Bytes } from '../../engine/bytes.ts'
+
+export const MEMORY_MB = { least: 32, usual: 256, most: 65_536 } as const
+export const LEAST_CLIENT_MEMORY_MB = 8
+const MB = 1024 ** 2
+/** Data is copied on its way through the proxy, and freed some time after it has passed. */
+const COST_PER_BYTE = 3
+/** What the proxy keeps beside the bytes of a command, and of each of its arguments. */
+const COMMAND_BYTES = 256
+const ARGUMENT_BYTES = 24
+
+export interface MemoryLimits {
+  readonly maxMemoryMb?: number | undefined
+  /** By default half of the total. */
+  readonly maxClientMemoryMb?: number | undefined
+  /** Called often while more than a quarter of the total is in use. */
+  readonly onMemoryPressure?: (() => void) | undefined
+}
+
+export interface MemoryUser {
+  readonly heldBytes: number
+  /** Frees all that it holds. */
+  disconnect(reason: string): void
+}
+
+export function sizeBytesOf(args: readonly Bytes[]): number {
+  let sizeBytes = COMMAND_BYTES
+  for (const { length } of args) sizeBytes += length + ARGUMENT_BYTES
+  return sizeBytes
+}
+
+/** Disconnects a client that uses more than its own limit, and the largest ones while all together use more than the total. */
+export class MemoryBudget {
+  /** The part of the total that is set aside for scripts, in bytes of their text. */
+  readonly scriptBytes: number
+  readonly #totalMb: number
+  readonly #clientMb: number
+  readonly #costs = new Map<MemoryUser, number>()
+  readonly #onPressure: (() => void) | undefined
+  #usedBytes: number
+
+  constructor({ maxMemoryMb = MEMORY_MB.usual, maxClientMemoryMb = maxMemoryMb / 2, onMemoryPressure }: MemoryLimits) {
+    this.#onPressure = onMemoryPressure
+    this.#totalMb = maxMemoryMb
+    this.#clientMb = maxClientMemoryMb
+    this.#usedBytes = this.scriptBytes = (maxMemoryMb * MB) / 16
+  }
+
+  add(user: MemoryUser): void {
+    this.#costs.set(user, 0)
+    this.check(user)
+  }
+
+  remove(user: MemoryUser): void {
+    this.#usedBytes -= this.#costs.get(user) ?? 0
+    this.#costs.delete(user)
+  }
+
+  /** To be called whenever a client may hold more than before. */
+  check(user: MemoryUser): void {
+    if (this.#measure(user) > this.#clientMb * MB) this.#disconnect(user, `it needed more than the ${this.#clientMb} MB that one client may use`)
+    if (this.#usedBytes > (this.#totalMb * MB) / 4) this.#onPressure?.()
+    if (this.#usedBytes <= this.#totalMb * MB) return
+    for (const each of this.#costs.keys()) this.#measure(each)
+    while (this.#usedBytes > this.#totalMb * MB) this.#disconnect(this.#largest(), `it was the largest when all clients together needed more than ${this.#totalMb} MB`)
+  }
+
+  #measure(user: MemoryUser): number {
+    const before = this.#costs.get(user)
+    if (before === undefined) return 0
+    const cost = COST_PER_BYTE * user.heldBytes
+    this.#costs.set(user, cost)
+    this.#usedBytes += cost - before
+    return cost
+  }
+
+  /** Of equal ones, the newest. */
+  #largest(): MemoryUser {
+    return [...this.#costs].reduce((largest, each) => (each[1] >= largest[1] ? each : largest))[0]
+  }
+
+  #disconnect(user: MemoryUser, reason: string): void {
+    this.remove(user)
+    user.disconnect(reason)
+  }
+}

@@ -1,0 +1,95 @@
+/** A client that closes after it has waited so long has given up. */
+const GIVEN_UP_MS = 250
+/** After a close, each reply must come within this time. Other clients wait for so long, and for one reply more. */
+const STEP_MS = 1000
+/** How long replies to what was sent are still waited for. */
+const LAST_REPLY_MS = 10_000
+
+export interface PresenceEvents {
+  /** The client reads more slowly than the nodes answer, so nothing waits for a node. */
+  isReadingSlowly(): boolean
+  isReset(): boolean
+  /** Nothing more may be sent for it. */
+  onGone(): void
+  /** Other clients need not wait for it any longer. */
+  onRelease(): void
+  onExpired(): void
+}
+
+/**
+ * Whether commands may still be sent for a client. TCP doesn't tell one that has closed from one that has only ended its input and still
+ * reads. So after the end of its input, its commands run for as long as none has to wait, and are dropped from then on: a late one could
+ * overwrite what the application has written since.
+ */
+export class Presence {
+  #state: 'connected' | 'sent-all' | 'gone' = 'connected'
+  readonly #events: PresenceEvents
+  #progressAtMs = 0
+  #sentAllAtMs = 0
+  #retryCount = 0
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(events: PresenceEvents) {
+    this.#events = events
+  }
+
+  get hasSentAll(): boolean {
+    return this.#state !== 'connected'
+  }
+
+  get isGone(): boolean {
+    return this.#state === 'gone'
+  }
+
+  get isRetrying(): boolean {
+    return this.#retryCount > 0
+  }
+
+  /** To be called when the client begins to wait, and with each reply. */
+  noteProgress(): void {
+    this.#progressAtMs = performance.now()
+    if (this.#state !== 'sent-all') return
+    this.#timer!.refresh()
+    if (this.#progressAtMs - this.#sentAllAtMs < STEP_MS) return
+    // By now, a reply to a client that has closed would have brought a reset.
+    if (this.#events.isReset()) this.#leave()
+    this.#events.onRelease()
+  }
+
+  /** To be called at the end of the input, and at a reset. */
+  noteEnd(): void {
+    if (this.#state === 'connected') {
+      this.#state = 'sent-all'
+      this.#sentAllAtMs = performance.now()
+      this.#timer = setTimeout(() => this.#onSilence(), STEP_MS)
+    }
+    if (this.isRetrying || (performance.now() - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly())) this.#leave()
+  }
+
+  /** Waits before a command is tried again. @returns false if it must not be */
+  async mayRetryAfter(pause: () => Promise<unknown>): Promise<boolean> {
+    if (this.hasSentAll) this.#leave()
+    if (this.isGone) return false
+    this.#retryCount++
+    await pause().finally(() => this.#retryCount--)
+    return !this.isGone
+  }
+
+  close(): void {
+    this.#state = 'gone'
+    clearTimeout(this.#timer)
+  }
+
+  #leave(): void {
+    if (this.#state === 'gone') return
+    this.#state = 'gone'
+    this.#events.onGone()
+  }
+
+  #onSilence(): void {
+    const isReadingSlowly = this.#events.isReadingSlowly()
+    this.#timer = isReadingSlowly ? this.#timer!.refresh() : setTimeout(() => this.#events.onExpired(), LAST_REPLY_MS)
+    if (!isReadingSlowly) this.#leave()
+    this.#events.onRelease()
+  }
+}

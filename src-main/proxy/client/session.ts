@@ -1,0 +1,20 @@
+import type { Bytes } from '../../engine/bytes.ts'
+
+/** Works on the requests of one connection. */
+export interface Session {
+  /**
+   * @param name of the command, in lower case
+   * @returns false if the request has to wait. It is offered again after the next reply.
+   */
+  take(name: string, args: readonly Bytes[]): boolean
+  /** Whether it waits for something that may never come. */
+  readonly isBlocked: boolean
+  readonly heldBytes: number
+  /** The commands of an open transaction. */
+  readonly queued: readonly (readonly Bytes[])[]
+  /** Asks a node. @returns the error reply if the client has to log in first */
+  checkLogin(): Promise<Bytes | undefined>
+  /** The client's input has ended while the session is blocked. The node is told so: it answers if it can, and closes. */
+  endInput(): void
+  close(): void
+}

@@ -1,0 +1,95 @@
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { SlotMap } from '../slot-map.ts'
+import type { ProxyOutage } from './report-data.ts'
+
+/** Clients meet a failover up to one reading of the table before the proxy does. */
+const BEFORE_MS = 3000
+/** And they need some time to find the new primary. */
+const AFTER_MS = 5000
+const MOST_KEPT = 20
+
+interface Outage {
+  readonly node: NodeAddress
+  sinceMs: number
+  untilMs: number | undefined
+  successor: NodeAddress | undefined
+  closedConnections: number
+  /** It has refused a connection. Until then, it may only have closed one. */
+  isDown: boolean
+}
+
+/** Primaries that could not be reached, and failovers. Times are by `performance.now()`. */
+export class Outages {
+  readonly #map: Pick<SlotMap, 'primaries'>
+  readonly #open = new Map<NodeAddress, Outage>()
+  #ended: Outage[] = []
+
+  constructor(map: Pick<SlotMap, 'primaries'>) {
+    this.#map = map
+  }
+
+  /** A command that was sent at this time got no reply. */
+  noteSilence(node: NodeAddress, sentAtMs: number): void {
+    this.#outageOf(node, sentAtMs)
+  }
+
+  noteDown(node: NodeAddress, nowMs: number): void {
+    const outage = this.#outageOf(node, nowMs)
+    if (outage !== undefined) outage.isDown = true
+  }
+
+  /** The proxy has closed an application's connection, because it has no link to this node. */
+  noteClosed(node: NodeAddress, nowMs: number): void {
+    const outage = this.#outageOf(node, nowMs)
+    if (outage !== undefined) outage.closedConnections++
+  }
+
+  noteReply(node: NodeAddress, nowMs: number): void {
+    const outage = this.#open.size === 0 ? undefined : this.#open.get(node)
+    if (outage?.isDown === true) this.#end(outage, nowMs)
+    else if (outage !== undefined) this.#open.delete(node)
+  }
+
+  noteFailover(from: NodeAddress, to: NodeAddress, nowMs: number): void {
+    const outage = this.#open.get(from) ?? newOutage(from, nowMs)
+    outage.successor = to
+    this.#end(outage, nowMs)
+  }
+
+  /** Whether what a client did at this time may have followed from one. */
+  readonly explains = (atMs: number): boolean => this.#certain.some(({ sinceMs, untilMs = Infinity }) => atMs >= sinceMs - BEFORE_MS && atMs <= untilMs + AFTER_MS)
+
+  /** The oldest first. */
+  list(nowMs: number): ProxyOutage[] {
+    return this.#certain.map(({ node, successor, sinceMs, untilMs, closedConnections }) => (
+      { node, successor, closedConnections, sinceMs: Math.round(performance.timeOrigin + sinceMs), lengthMs: Math.round((untilMs ?? nowMs) - sinceMs), isOver: untilMs !== undefined }
+    ))
+  }
+
+  clear(): void {
+    this.#ended = []
+  }
+
+  get #certain(): Outage[] {
+    return [...this.#ended, ...[...this.#open.values()].filter(({ isDown }) => isDown)]
+  }
+
+  /** Signs that come after a failover belong to it. */
+  #outageOf(node: NodeAddress, atMs: number): Outage | undefined {
+    const isPrimary = this.#map.primaries.includes(node)
+    if (isPrimary && !this.#open.has(node)) this.#open.set(node, newOutage(node, atMs))
+    const outage = isPrimary ? this.#open.get(node) : this.#ended.findLast((each) => each.node === node && atMs <= each.untilMs! + AFTER_MS)
+    if (outage !== undefined) outage.sinceMs = Math.min(outage.sinceMs, atMs)
+    return outage
+  }
+
+  #end(outage: Outage, nowMs: number): void {
+    outage.untilMs = nowMs
+    this.#open.delete(outage.node)
+    this.#ended = [...this.#ended, outage].slice(-MOST_KEPT)
+  }
+}
+
+function newOutage(node: NodeAddress, sinceMs: number): Outage {
+  return { node, sinceMs, untilMs: undefined, successor: undefined, closedConnections: 0, isDown: false }
+}

@@ -1,0 +1,93 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startSandbox } from '../../../src-main/library.ts'
+import { clusterClient } from '../../support/cluster-client.ts'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
+import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
+import { LATE, RawClient } from './raw-client.ts'
+
+/* The key a is on the third primary, b on the first. */
+
+async function startCluster(replicas: number): Promise<TribCluster> {
+  const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas })
+  onTestFinished(() => cluster.stop())
+  return cluster
+}
+
+describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a primary is down', () => {
+  it('a single endpoint runs nothing for clients that have given up', async () => {
+    const cluster = await startCluster(1)
+    const { port } = await proxyFor('single', [cluster.address(0)])
+    await cluster.nodes[2]!.crash()
+    const ways = [(key: string, value: string) => [`RPUSH ${key} ${value}`], (key: string, value: string) => ['MULTI', `RPUSH ${key} ${value}`, 'EXEC'], (key: string, value: string) => [`RPUSH ${key} ${value}`, `RPUSH ${key} ${value}`]]
+    const acknowledged = await Promise.all(Array.from({ length: 12 }, async (_, at) => {
+      for (let attempt = 1; ; attempt++) {
+        const client = new RawClient(port)
+        const lines = ways[at % 3]!(`{a}${at}`, String(attempt))
+        client.write(...lines)
+        const replies = await client.read(lines.length, 700)
+        client.close()
+        if (replies.every((reply) => /^[+:*]/.test(reply))) return attempt
+      }
+    }))
+    await delay(500)
+    const lists = await Promise.all(acknowledged.map((_, at) => clientAt(port).ask(`LRANGE {a}${at} 0 -1`)))
+    const values = lists.map((list) => [...new Set(list.split('\r\n').filter((line) => /^\d/.test(line)).map(Number))])
+    // The attempt before may have been sent in the moment in which its client gave up.
+    expect(values.map((list, at) => list.filter((value, place) => place > 0 || value !== acknowledged[at]! - 1))).toEqual(acknowledged.map((value) => [value]))
+    expect(acknowledged.every((attempts) => attempts > 2)).toBe(true)
+  })
+
+  it('the report names the failover, and blames the client for nothing that follows from it', async () => {
+    const cluster = await startCluster(1)
+    const proxy = await proxyFor('recording', [cluster.address(0)])
+    const client = clusterClient([{ host: '127.0.0.1', port: proxy.port }], {}).on('error', () => undefined)
+    onTestFinished(() => client.disconnect())
+    const writeAll = (): Promise<boolean[]> => Promise.all(Array.from({ length: 30 }, (_, at) => client.set(`key:${at}`, 1).then(() => true, () => false)))
+    for (let round = 0; round < 5; round++) await writeAll()
+    await cluster.nodes[2]!.crash()
+    await until('all writes succeed again', async () => !(await writeAll()).includes(false), 60_000)
+    await delay(300)
+    const { outages, findings } = await proxy.stop()
+    expect(findings.map(({ code }) => code)).toEqual([])
+    expect(outages).toMatchObject([{ node: { port: cluster.nodes[2]!.port }, successor: { host: '127.0.0.1' }, isOver: true }])
+    expect(outages[0]!.lengthMs).toBeGreaterThan(2000)
+    expect(outages[0]!.closedConnections).toBeGreaterThan(0)
+  })
+})
+
+describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail')).each(MODES)('a client that closes: %s', (mode) => {
+  it('has nothing run late that waited for a connection, and all that did not wait, before what others send', async () => {
+    const cluster = await startCluster(0)
+    const node = cluster.nodes[0]!
+    await Promise.all(cluster.nodes.map((each) => each.call('acl', 'setuser', 'app', 'on', '>pw', '~*', '+@all')))
+    const port = portFor(await proxyFor(mode, ['--lend-login', '--user', 'app', cluster.address(0)], { REDISCLI_AUTH: 'pw' }), node)
+    const reader = clientAt(port)
+    await reader.ask('GET b')
+    node.process.child.kill('SIGSTOP')
+    const impatient = clientAt(port)
+    expect(await impatient.ask('SET b abandoned', 400)).toBe(LATE)
+    impatient.close()
+    await delay(200)
+    node.process.child.kill('SIGCONT')
+    await delay(300)
+    expect(await reader.ask('EXISTS b')).toBe(':0')
+
+    const hasty = clientAt(port)
+    const sent = hasty.sayLast(...Array.from({ length: 50 }, () => ['MULTI', 'INCR b', 'EXEC']).flat())
+    await until('its first commands are answered', () => hasty.replies.length > 0 || hasty.isClosed)
+    expect([await reader.ask('GET b'), (await sent).length]).toEqual(['$2\r\n50', 150])
+  })
+})
+
+it('a single endpoint follows the majority when the node that it was given is cut off', async () => {
+  await using sandbox = await startSandbox({ nodeTimeoutMs: 1000, relay: true })
+  const seed = sandbox.nodes[0]!
+  const client = clientAt((await proxyFor('single', [`${seed.host}:${seed.port}`])).port)
+  expect(await client.ask('SET b before')).toBe('+OK')
+  await sandbox.cut(seed.port)
+  await until('it knows that it is alone', async () => (await clientAt(seed.port).ask('CLUSTER INFO')).includes('cluster_state:fail'))
+  expect(await client.ask('SET b after', 25_000)).toBe('+OK')
+})

@@ -1,0 +1,137 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { isKindMissing, KIND_NAMES } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
+import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
+import { CLOSED } from './raw-client.ts'
+
+/* A client has the rights of a direct connection, and nothing that it does reaches another. The keys a, b and c are on the third, the first and the second primary. */
+
+const refused = (code: string): unknown => expect.stringMatching(new RegExp(`^-${code}`))
+
+for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMissing(kind, 'rights through a proxy'))(KIND_NAMES[kind], () => {
+  let cluster: TribCluster
+  const everywhere = (line: string): Promise<unknown> => Promise.all(cluster.nodes.map((node) => node.call(...line.split(' '))))
+
+  beforeAll(async () => void (cluster = await TribCluster.start(kind, { primaries: 3 })))
+  afterEach(async () => {
+    for (const line of ['ACL SETUSER default nopass', 'ACL DELUSER app low', 'CONFIG SET proto-max-bulk-len 512mb', 'FLUSHALL']) await everywhere(line)
+  })
+  afterAll(() => cluster?.stop())
+
+  describe.each(MODES)('%s', (mode) => {
+    const start = async (): Promise<number> => portFor(await proxyFor(mode, [cluster.address(0)]), cluster.nodes[0]!)
+
+    it('asks a new connection for a password that was set while others were connected', async () => {
+      const port = await start()
+      const gets = Array.from({ length: 300 }, () => 'GET b')
+      const earlier = clientAt(port)
+      for (const line of ['SET b secret', ...gets, 'CONFIG GET requirepass']) await earlier.ask(line)
+      await everywhere('ACL SETUSER default >pw')
+      const later = clientAt(port)
+      const replies = []
+      for (const line of [...gets, 'CONFIG GET requirepass', 'MULTI', 'CLIENT ID', 'UNSUBSCRIBE']) replies.push((await later.ask(line)).slice(0, 7))
+      expect(new Set(replies)).toEqual(new Set(['-NOAUTH']))
+      expect(await earlier.say('GET b', 'RESET', 'GET b')).toEqual(['$6\r\nsecret', '+RESET', refused('NOAUTH')])
+    })
+
+    it('takes no large request before a login, and any first one where none is needed', async () => {
+      const port = await start()
+      const large = ['SET', 'b', 'x'.repeat(1_000_000)]
+      expect(await clientAt(port).ask(large)).toBe('+OK')
+      await everywhere('ACL SETUSER default >pw')
+      const stranger = clientAt(port)
+      expect(await stranger.ask('MULTI')).toEqual(refused('NOAUTH'))
+      stranger.socket.write(`*3\r\n$3\r\nSET\r\n$1\r\nb\r\n$100000000\r\n${'x'.repeat(1_000_000)}`)
+      expect(await stranger.read(2)).toEqual(['-ERR Protocol error: unauthenticated bulk length', CLOSED])
+      expect(await clientAt(port).say('AUTH pw', large)).toEqual(['+OK', '+OK'])
+    })
+
+    it('lets a request that is too large for the node end nothing but its own connection', async () => {
+      await everywhere('CONFIG SET proto-max-bulk-len 1mb')
+      const port = await start()
+      const [innocent, careless] = [clientAt(port), clientAt(port)]
+      for (let count = 0; count < 250; count++) await Promise.all([innocent.ask('GET b'), careless.ask('GET b')])
+      const incrs = Array.from({ length: 5000 }, () => 'INCR b')
+      const [refusal, replies] = await Promise.all([careless.ask(['SET', '{b}big', 'x'.repeat(2_000_000)]), innocent.say(...incrs).then(async (first) => [...first, ...(await innocent.say(...incrs))])])
+      expect(refusal).not.toBe('+OK')
+      expect(replies).toEqual([...incrs, ...incrs].map((_, at) => `:${at + 1}`))
+    })
+
+    it('answers what need not block after a half-close, and takes nothing for what does', async () => {
+      const port = await start()
+      await clientAt(port).say('RPUSH b x', 'XADD {b}s 1-1 f v', 'XGROUP CREATE {b}s g 0')
+      expect(await clientAt(port).sayLast('BLPOP b 1')).toEqual(['*2\r\n$1\r\nb\r\n$1\r\nx'])
+      expect(await clientAt(port).sayLast('XREADGROUP GROUP g c STREAMS {b}s >', 'EXISTS b')).toEqual([expect.stringContaining('1-1'), ':0'])
+      expect(await clientAt(port).sayLast('BLPOP b 0')).toEqual([])
+      expect(await clientAt(port).say('RPUSH b y', 'LLEN b')).toEqual([':1', ':1'])
+    })
+
+    it('follows no redirect that a script has made up', async () => {
+      let visits = 0
+      const elsewhere = createServer((socket) => void (visits++, socket.destroy()))
+      await once(elsewhere.listen(0, '127.0.0.1'), 'listening')
+      onTestFinished(() => void elsewhere.close())
+      const madeUp = `MOVED 3300 127.0.0.1:${(elsewhere.address() as AddressInfo).port}`
+      const replies = await clientAt(await start()).say(['EVAL', 'redis.call("incr", KEYS[1]) return redis.error_reply(ARGV[1])', '1', 'b', madeUp], 'GET b')
+      expect([replies, visits]).toEqual([[`-${madeUp}`, '$1\r\n1'], 0])
+    })
+  })
+
+  describe('a single endpoint', () => {
+    const start = async (): Promise<number> => (await proxyFor('single', [cluster.address(0)])).port
+
+    it('takes a new password on a connection whose old one has expired', async () => {
+      await everywhere('ACL SETUSER app on >old ~* +@all')
+      const client = clientAt(await start())
+      await client.say('AUTH app old', 'GET b', 'WATCH b')
+      await everywhere('ACL SETUSER app resetpass >new')
+      expect(await client.say('BLPOP {b}q 0.01', 'AUTH app new', 'GET a', 'MULTI', 'INCR b', 'EXEC')).toEqual(['*-1', '+OK', '$-1', '+OK', '+QUEUED', '*1\r\n:1'])
+      await everywhere('ACL SETUSER app resetpass >newer')
+      await everywhere('CLIENT KILL USER app')
+      await until('its links are gone', async () => (await client.ask('GET a')).startsWith('-WRONGPASS'))
+      expect(await client.say('MULTI', 'AUTH app newer', 'GET a')).toEqual([refused('WRONGPASS'), '+OK', '$-1'])
+    })
+
+    it('subscribes as the user who has logged in last', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* &* +@all')
+      await everywhere('ACL SETUSER low on >pw ~* resetchannels +@all')
+      const port = await start()
+      expect((await clientAt(port).say('AUTH app pw', 'SUBSCRIBE x', 'UNSUBSCRIBE', 'AUTH low pw', 'SUBSCRIBE secret')).at(-1)).toEqual(refused('NOPERM'))
+      const listener = clientAt(port)
+      await listener.say('HELLO 3 AUTH app pw', 'SUBSCRIBE secret')
+      await everywhere('ACL SETUSER app resetchannels')
+      expect(await listener.read(2)).toEqual([expect.stringMatching(/closed this connection: .*secret.*NOPERM/), CLOSED])
+    })
+
+    it('has each node check the login', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* +@all')
+      const port = await start()
+      await clientAt(port).say('AUTH app pw', 'SET a 1')
+      await cluster.nodes[2]!.call('acl', 'setuser', 'app', 'off')
+      expect(await clientAt(port).say('AUTH app pw', 'GET b', 'GET a')).toEqual(['+OK', '$-1', refused('WRONGPASS')])
+    })
+
+    it('runs no part of a write of which one key is forbidden, and no CLIENT command that is', async () => {
+      await everywhere('ACL SETUSER app on >pw ~a +@all -client')
+      const replies = await clientAt(await start()).say('AUTH app pw', 'SET a 1', 'MSET a 2 b 2', 'DEL a b', 'GET a', 'CLIENT SETNAME x')
+      expect(replies.slice(2)).toEqual([refused('NOPERM'), refused('NOPERM'), '$1\r\n1', refused('NOPERM')])
+    })
+
+    it('brings a message once that was published to a keyspace channel', async () => {
+      const port = await start()
+      const [listener, publisher] = [clientAt(port), clientAt(port)]
+      await listener.ask('PSUBSCRIBE __key*')
+      await publisher.say('PUBLISH __keyspace@0__:x twice', 'PUBLISH __keyspace@0__:x twice', 'PUBLISH __keyspace@0__:x once')
+      expect((await listener.read(4, 1000)).map((message) => message.split('\n').at(-1))).toEqual(['twice', 'twice', 'once', '(late)'])
+    })
+
+    it.each(['NOSCRIPT mine', 'NOSCRIPT No matching script.'])('runs a script once that returns %j', async (error) => {
+      const client = clientAt(await start())
+      const sha = (await client.ask(['SCRIPT', 'LOAD', `redis.call("incr", KEYS[1]) return redis.error_reply("${error}")`])).slice(-40)
+      expect(await client.say(`EVALSHA ${sha} 1 a`, 'GET a')).toEqual([`-${error}`, '$1\r\n1'])
+    })
+  })
+})
