@@ -65,6 +65,7 @@ const OF_KEYS: readonly Rule[] = [
   [/^it was written, but was gone when it was read back$/, '已写入，但复查时已不存在'],
   [/^it had another (type|expiry) when it was read back$/, (what) => `复查时它的${what === 'type' ? '类型' : '过期时间'}不符`],
   [/^its length was (\d+) instead of (\d+) when.*$/, (found, written) => `复查时它的长度是 ${found}，而不是 ${written}`],
+  [/^a value of this type can only go as a dump.*$/, '这种类型的值只能以 DUMP 的形式传送，而目标拒绝了它：目标版本较旧、种类不同，或数据已损坏'],
   [/^some of its fields expire, which the target.*$/, '它的部分字段有过期时间，而目标不支持（需要 Redis 7.4 或 Valkey 9）'],
   [/^this user may write neither slotscope:draft.*$/, '它的值需要先在别处构建，而此用户既不能写入 slotscope:draft:*，也不能写入以此键名开头的键'],
   [/^the scan did not meet it.*$/, '扫描时没有遇到它，可能是之后写入的'],

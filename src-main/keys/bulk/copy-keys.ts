@@ -4,7 +4,7 @@ import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
-import { FOREIGN_DUMP, type KeyWriter, type WriteResult } from './key-writer.ts'
+import { DUMP_REFUSED, type KeyWriter, type WriteResult } from './key-writer.ts'
 import type { Piece } from './piece.ts'
 import type { Result } from './trouble.ts'
 import { withCheckedWrites, type WriteCheck } from './write-check.ts'
@@ -112,5 +112,5 @@ class Copy {
 }
 
 function refusesDumps({ outcome, reason = '' }: Result): boolean {
-  return outcome === 'failed' && (FOREIGN_DUMP.test(reason) || NO_DUMPS.test(reason))
+  return outcome === 'failed' && (reason === DUMP_REFUSED || NO_DUMPS.test(reason))
 }

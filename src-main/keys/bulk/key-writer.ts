@@ -10,6 +10,7 @@ import { isUnavailable } from './replies.ts'
 import type { Result } from './trouble.ts'
 
 export const FOREIGN_DUMP = /^ERR (DUMP payload version|Bad data format)/
+export const DUMP_REFUSED = 'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged'
 const FORBIDDEN_KEY = /^NOPERM.* access .*key/
 const EXISTS = 'a key of that name exists already'
 const NO_DRAFT = 'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
@@ -103,7 +104,7 @@ export class KeyWriter {
     const forbidden = writes.filter((write, index) => {
       const reason = write.draft!.confirm(deliveries[index]!)
       const isForbidden = FORBIDDEN_KEY.test(reason ?? '') && write.piece.part === 1
-      write.result = reason === undefined ? undefined : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : reason, at: deliveries[index]!.at }
+      write.result = reason === undefined ? undefined : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : explained(reason), at: deliveries[index]!.at }
       return isForbidden
     })
     if (isBeside || forbidden.length === 0) return
@@ -150,6 +151,10 @@ export class KeyWriter {
   }
 }
 
+function explained(failure: string): string {
+  return FOREIGN_DUMP.test(failure) ? DUMP_REFUSED : failure
+}
+
 function isGone({ piece, draft }: Write): boolean {
   return hasExpired(piece) || draft?.hasExpired === true
 }
@@ -159,7 +164,8 @@ function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult
   // The draft got its expiry first, and may not have lived until it was renamed.
   if (failure === 'ERR no such key') return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
   if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
-  if (failure !== undefined || !['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '')) return undone(delivery, EXISTS)
+  if (failure !== undefined) return undone({ ...delivery, failure: explained(failure) })
+  if (!['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '')) return undone(delivery, EXISTS)
   const { piece: { key, type, value, expiresAtMs }, draft } = write
   const length = draft === undefined && value.form === 'string' ? value.bytes.length : draft?.length
   return { outcome: 'done', at, losses: draft?.losses ?? [], written: { key, type: value.form === 'dump' ? type : value.form, expiresAtMs, length, fieldExpiries: draft?.fieldExpiries ?? [], isNew } }

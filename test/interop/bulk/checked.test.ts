@@ -112,6 +112,11 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
     })
   })
 
+  it('says why another kind of server can’t take a vector set', async () => {
+    await redis.client.call('VADD', 'vectors', 'VALUES', 2, 1, 0, 'e')
+    expect(await lab.reasons(await lab.copy(redis.id, valkey.id))).toEqual([containing('vectors: a value of this type can only go as a dump')])
+  })
+
   describe('of streams', () => {
     const infoOf = async ({ client }: Standalone): Promise<Record<string, unknown>> => Object.fromEntries(((await client.xinfo('STREAM', 's')) as unknown[]).flatMap((name, index, all) => (index % 2 === 0 ? [[name, all[index + 1]]] : [])))
     const pendingOf = ({ client }: Standalone): Promise<unknown> => client.xpending('s', 'g', '-', '+', 10)
