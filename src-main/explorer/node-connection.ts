@@ -259,7 +259,7 @@ export class NodeConnection {
   private async select(db: number, timeoutMs: number): Promise<void> {
     const reply = await this.send(['SELECT', String(db)], timeoutMs)
     if (reply.type !== 'error') return
-    throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, `SELECT ${db}: ${reply.message}`)
+    throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
   }
 
   private write(args: readonly Bytes[]): void {

@@ -206,7 +206,7 @@ export class ConnectionEntry {
   /** A client whose slot table can be made wrong on purpose. Its commands appear in this connection's traces. */
   newOutdatedClient(): OutdatedClient {
     const { credentials, traceLog, watch } = this
-    return new OutdatedClient({ seed: this.#home, credentials, path: this.#path, traceLog, directory: watch, commandTimeoutMs: LAB_TIMEOUT_MS }, watch)
+    return new OutdatedClient({ seed: this.#home, db: this.#profile.db, credentials, path: this.#path, traceLog, directory: watch, commandTimeoutMs: LAB_TIMEOUT_MS }, watch)
   }
 
   /**

@@ -9,6 +9,7 @@ import { credentialsOf, pathOfProfile, sentinelCredentialsOf } from '../explorer
 import type { ConnectionProfile, ConnectionSecrets } from '../explorer/connect/profile.ts'
 import type { CallTable } from './call-table.ts'
 import { profileOf, secretsOf } from './connection-draft.ts'
+import { ConnectionEntry, type ConnectionRequest } from './connection-entry.ts'
 import type { Connections } from './connections.ts'
 import type { Profiles } from './profiles.ts'
 import { refusing } from './refusals.ts'
@@ -27,7 +28,9 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
     'connection.open': async (draft) => connections.open(await requestOf(draft)),
     'connection.test': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
-      return refusing(withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })))
+      const report = await refusing(withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })))
+      if (report.kind !== undefined && (profile.db ?? profile.sentinelGroup) !== undefined) await refusing(tryKeyspace({ profile, secrets }))
+      return report
     },
     'connection.probe': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
@@ -47,6 +50,12 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
       return null
     },
   }
+}
+
+/** Refuses what opening the connection would refuse of its database and group. */
+async function tryKeyspace(request: ConnectionRequest): Promise<void> {
+  const entry = new ConnectionEntry(request, () => undefined, () => undefined)
+  await entry.open().finally(() => entry.close())
 }
 
 /** Servers without cluster mode have no id by which a search could tell them from others, so the user is told which rows to type. */

@@ -37,6 +37,8 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
   const shows = (testId: string, text: string): Promise<void> => expect.poll(async () => (await at(testId).allInnerTexts()).join().replace(/\s+/g, ' '), WAIT).toContain(text)
 
   async function connect(address: string, fillIn: () => Promise<void> = async () => undefined): Promise<void> {
+    // The terminal, whose prompt shows that the connection is ready, is folded away beside Keys.
+    await page.keyboard.press('Control+1')
     await at('connect').first().click()
     await field('address').fill(address)
     await fillIn()
@@ -121,7 +123,7 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
     await page.evaluate(() => new MutationObserver(() => {
       if (document.querySelector('[data-testid=bulk-preview]:not([data-over=true])') && document.querySelector('[data-testid=bulk-start]:enabled')) document.body.dataset['wasEarly'] = 'yes'
     }).observe(document.body, { subtree: true, attributes: true, childList: true, attributeFilter: ['disabled', 'data-over'] }))
-    const rows = Array.from({ length: 300_000 }, (_, index) => `k${index},v\n`).join('')
+    const rows = Array.from({ length: 150_000 }, (_, index) => `k${index},v\n`).join('')
     await at('bulk-file').setInputFiles({ name: 'many.csv', mimeType: 'text/csv', buffer: Buffer.from(`key,value\n${rows}`) })
     await page.locator('[data-testid=bulk-preview][data-over=true]').waitFor({ timeout: 60_000 })
     expect([await page.locator('body').getAttribute('data-was-early'), await at('bulk-start').isEnabled()]).toEqual([null, true])

@@ -93,9 +93,9 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
 
     it('never takes database 0 for one that the server refuses', async () => {
       const node = await twoDatabases()
-      expect(await refusalOf(page.call('connection.open', { ...at(node.port), db: 99 }))).toMatch(/Database 99 can't be used.*out of range/)
+      for (const call of ['connection.open', 'connection.test'] as const) expect(await refusalOf(page.call(call, { ...at(node.port), db: 99 }))).toMatch(/Database 99 can't be used.*out of range/)
       const connectionId = await connect(node.port)
-      expect(await refusalOf(page.call('values.edit', { connectionId, keyspace: { db: 99 }, key: 'session:0', edit: { kind: 'delete' } }))).toMatch(/SELECT 99/)
+      expect(await refusalOf(page.call('values.edit', { connectionId, keyspace: { db: 99 }, key: 'session:0', edit: { kind: 'delete' } }))).toMatch(/DB index is out of range/)
       expect(await run(connectionId, { kind: 'delete', filter: ALL }, { db: 99 })).toMatchObject({ state: 'incomplete', total: { done: 0 } })
       await typeInTerminal({ connectionId, db: 99 }, 'flushdb', /Not sent, because database 99/)
       expect(await keyCounts(node)).toEqual({ 0: 7, 3: 50 })
