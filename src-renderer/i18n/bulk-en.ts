@@ -54,7 +54,7 @@ export const bulkEn = {
     targetReadOnly: (name: string) => `${name} (read-only)`,
     oldPrefix: 'Take away the prefix',
     newPrefix: 'Put in front',
-    ontoItself: 'Choose another connection, or a prefix for the copies.',
+    ontoItself: 'Choose another connection or database, or a prefix for the copies.',
     replaces: 'Replace keys that exist',
     replacesHint: 'Their values are lost. Without this, they stay as they are and are reported as skipped.',
     format: 'Format',

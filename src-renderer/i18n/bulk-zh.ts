@@ -54,7 +54,7 @@ export const bulkZh: typeof bulkEn = {
     targetReadOnly: (name) => `${name}（只读）`,
     oldPrefix: '去掉前缀',
     newPrefix: '加上前缀',
-    ontoItself: '请选择另一个连接，或为复制出的键指定前缀。',
+    ontoItself: '请选择另一个连接或数据库，或为复制出的键指定前缀。',
     replaces: '替换已存在的键',
     replacesHint: '它们原来的值会丢失。不勾选时，这些键保持不变，并在报告中记为已跳过。',
     format: '格式',

@@ -54,7 +54,7 @@ const OF_JOBS: readonly Rule[] = [
   [/^The connection was closed\.$/, '连接已关闭。'],
   [/^(\d+) jobs are running already.*$/, (count) => `已有 ${count} 个任务在运行，请等待或停止其中一个。`],
   [/^the job is still running$/, '任务仍在运行。'],
-  [/^each key would be copied onto itself.*$/, '每个键都会复制到它自己上。请换一个前缀或其他服务器。'],
+  [/^each key would be copied onto itself.*$/, '每个键都会复制到它自己上。请换一个前缀、数据库或服务器。'],
   [/^(.+) exists already; choose another name$/, (path) => `${path} 已存在，请换一个名称。`],
   [/^(.+) can't be written: (the disk is full|Permission denied|its folder does not exist|E[A-Z]+)$/, (path, why) => `无法写入 ${path}：${DISK[why] ?? why}`],
 ]
