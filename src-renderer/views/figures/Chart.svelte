@@ -87,7 +87,7 @@
   </figcaption>
   <div class="picture" role="img" aria-label={text.picture(title)} bind:clientWidth={widthPx} bind:clientHeight={heightPx}>
     <div class="canvas" bind:this={element}></div>
-    {#if kind.id === 'hits' && !isEmpty}<small class="own truncate" style:inset="auto {EDGES_PX.right}px {EDGES_PX.bottom + 2}px {EDGES_PX.left + 4}px" data-testid="chart-own-hits">{text.ownHits}</small>{/if}
+    {#if kind.id === 'hits' && !isEmpty}<small class="own" style:inset="auto {EDGES_PX.right}px {EDGES_PX.bottom + 2}px {EDGES_PX.left + 4}px" data-testid="chart-own-hits">{text.ownHits}</small>{/if}
     <div
       class="over"
       role="presentation"
@@ -122,6 +122,7 @@
     position: absolute;
     color: var(--ink-soft);
     font-size: var(--text-small);
+    line-height: 1.2;
   }
 
   figcaption {
