@@ -106,7 +106,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
     const preview = (): Promise<string> => page.getByTestId('deploy-preview').inputValue()
     await page.getByTestId('tab-deploy').click()
     await expect.poll(preview, WAIT).toContain('node-7005:')
-    expect(await page.locator('[data-code=export-warnings]').innerText()).toContain(isEnglish ? 'The source has no append-only file' : '来源没有开启 AOF')
+    expect(await page.locator('[data-code=export-warnings]').innerText()).toContain(isEnglish ? 'All nodes are on one machine' : '所有节点都在一台机器上')
     await lookAt('export')
     await page.getByTestId('deploy-folder').fill(join(folder, 'shop'))
     await page.getByTestId('deploy-save').click()

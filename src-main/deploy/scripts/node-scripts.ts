@@ -49,18 +49,16 @@ check_password "$self"
 
 is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
 has_offset() { [ "$(field "$1" slave_repl_offset info replication)" -ge "$2" ] 2>/dev/null; }
+unpause() { ask "$self" client unpause >/dev/null; }
 has_written_aof() { ! ask "$self" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
 
 # A replica loses its election if another one runs at the same moment, or if its last one was less than 4 node timeouts ago.
 # It can do without votes once the primary takes no writes and all earlier ones have arrived.
 take_over() {
   [ "$(ask "$self" client pause 20000 write)" = OK ] || return 1
-  if within 3 has_offset "$1" "$(field "$self" master_repl_offset info replication)"; then
-    ask "$1" cluster failover takeover >/dev/null
-    within 5 is_replica "$self" || return 1
-  fi
-  ask "$self" client unpause >/dev/null
-  is_replica "$self"
+  within 3 has_offset "$1" "$(field "$self" master_repl_offset info replication)" || { unpause; return 1; }
+  ask "$1" cluster failover takeover >/dev/null
+  within 10 is_replica "$self"
 }
 
 # A node without slots has nothing to hand over. One that does not answer may have some.
@@ -75,6 +73,8 @@ hand_over() {
   done)
   [ -n "$replica" ] && [ "$(ask "$replica" cluster failover)" = OK ] || return 1
   within 6 is_replica "$self" || take_over "$replica" || return 1
+  # Writes that wait get their redirect now. Redis 6.2 would keep them waiting until the node has stopped.
+  unpause
   echo "$replica has taken over from $self."
 }
 
