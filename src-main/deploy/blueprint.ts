@@ -58,3 +58,8 @@ export function plannedBlueprint(primaries: number, replicasEach: number): Bluep
   const shards = Array.from({ length: primaries }, (_, index) => ({ slotRanges: [[firstOf(index), firstOf(index + 1) - 1] as const], replicaCount: replicasEach }))
   return { server: 'redis', version: DEFAULT_VERSION, shards, settings: DEFAULT_SETTINGS, needsPassword: false, tls: undefined, usedBytes: 0, warnings: [] }
 }
+
+/** 0 if it is not set. */
+export function numberSetting(settings: Blueprint['settings'], name: string): number {
+  return Number(settings.find((line) => line.startsWith(`${name} `))?.split(' ')[1]) || 0
+}

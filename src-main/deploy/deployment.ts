@@ -1,4 +1,5 @@
-import { type Blueprint, DeployRefusal, type Layout } from './blueprint.ts'
+import { least } from '../engine/extremes.ts'
+import { type Blueprint, DeployRefusal, type Layout, numberSetting } from './blueprint.ts'
 import type { DeployFormat } from './deploy-data.ts'
 import type { ExportWarning } from './export-data.ts'
 import { hostsOf, isLoopbackIp, placementWarnings, placeNodes, type PlannedNode } from './placement.ts'
@@ -20,11 +21,10 @@ export const DOCKER_GATEWAY = '172.30.0.1'
 /** @throws DeployRefusal */
 export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout: Layout): Deployment {
   if (!/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(layout.name)) throw new DeployRefusal('The name may have up to 40 lower-case letters, digits and hyphens, and must begin with a letter.')
-  const { shards } = blueprint
   const isScheduled = format === 'kubernetes'
   const hosts = hostsOf((isScheduled ? undefined : layout.host) ?? (format === 'compose' ? DOCKER_GATEWAY : '127.0.0.1'))
   if (format === 'compose' && hosts.some(isLoopbackIp)) throw new DeployRefusal('Inside a container, a loopback address is the container itself. Give an address of the machine, or none.')
-  const nodes = placeNodes(shards, hosts, layout.firstPort)
+  const nodes = placeNodes(blueprint.shards, hosts, layout.firstPort)
   const isLocalTrial = format === 'redis-conf' && hosts.every(isLoopbackIp) && !blueprint.needsPassword
   const isPersistent = layout.withoutPersistence !== true
   const warnings: ExportWarning[] = [
@@ -32,8 +32,7 @@ export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout:
     ...warnIf(!isPersistent, 'no-persistence'),
     ...warnIf(layout.withoutPassword === true, 'no-password'),
     ...blueprint.warnings,
-    ...warnIf(shards.some(({ replicaCount }) => replicaCount === 0), 'no-replica'),
-    ...warnIf(shards.length < 3, 'few-primaries'),
+    ...shapeWarnings(blueprint),
     ...(isScheduled ? [] : placementWarnings(nodes, hosts)),
   ]
   return {
@@ -42,6 +41,16 @@ export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout:
     needsPassword: !isLocalTrial && layout.withoutPassword !== true,
     tls: blueprint.tls ?? (layout.withTls === true ? { authClients: 'no' } : undefined),
   }
+}
+
+function shapeWarnings({ shards, settings }: Blueprint): ExportWarning[] {
+  const fewestReplicas = least(shards.map(({ replicaCount }) => replicaCount))
+  const neededReplicas = numberSetting(settings, 'min-replicas-to-write')
+  return [
+    ...warnIf(fewestReplicas === 0, 'no-replica'),
+    ...warnIf(neededReplicas > 0 && neededReplicas >= fewestReplicas, 'min-replicas', String(neededReplicas)),
+    ...warnIf(shards.length < 3, 'few-primaries'),
+  ]
 }
 
 function programOf({ server, version }: Blueprint, image: string | undefined): Pick<Deployment, 'server' | 'image'> {

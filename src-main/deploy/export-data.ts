@@ -4,7 +4,7 @@ import type { DeployFile } from './deploy-data.ts'
 
 export type ExportWarningCode =
   | 'aof-added' | 'no-persistence' | 'no-password' | 'tls-only' | 'settings-unread' | 'old-server' | 'maxmemory-added'
-  | 'no-replica' | 'few-primaries' | 'one-machine' | 'no-majority' | 'shared-hosts'
+  | 'no-replica' | 'min-replicas' | 'few-primaries' | 'one-machine' | 'no-majority' | 'shared-hosts'
 
 /** Where an export differs from its source, or what it won't survive. */
 export interface ExportWarning {

@@ -1,4 +1,6 @@
 import { isIPv4 } from 'node:net'
+import { asciiTrim } from '../engine/ascii.ts'
+import { greatest } from '../engine/extremes.ts'
 import { type Blueprint, BUS_OFFSET, DeployRefusal, type SlotRanges } from './blueprint.ts'
 import type { ExportWarning } from './export-data.ts'
 import { warnIf } from './warnings.ts'
@@ -19,7 +21,7 @@ export function isLoopbackIp(host: string): boolean {
 
 /** The addresses in a list that the user typed. @throws DeployRefusal */
 export function hostsOf(typed: string): string[] {
-  const hosts = typed.trim().split(/[\s,，]+/)
+  const hosts = asciiTrim(typed).split(/[ \t,，]+/)
   if (hosts.some((host) => !isIPv4(host) || host === '0.0.0.0')) throw new DeployRefusal('The address must be one IPv4 address for each machine, such as 192.168.1.20 or 10.0.0.1,10.0.0.2,10.0.0.3.')
   if (new Set(hosts).size < hosts.length) throw new DeployRefusal('An address is given twice.')
   if (new Set(hosts.map(isLoopbackIp)).size > 1) throw new DeployRefusal('Other machines cannot reach a loopback address. Give an address of each machine.')
@@ -28,7 +30,7 @@ export function hostsOf(typed: string): string[] {
 
 /** The primaries, then their replicas, on ports in a row. With several machines, no two nodes of a shard share one. @throws DeployRefusal */
 export function placeNodes(shards: Blueprint['shards'], hosts: readonly string[], firstPort: number): PlannedNode[] {
-  const largestShard = 1 + Math.max(...shards.map(({ replicaCount }) => replicaCount))
+  const largestShard = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
   if (hosts.length > 1 && hosts.length < largestShard) throw new DeployRefusal(`A shard has ${largestShard} nodes, so keeping them apart takes ${largestShard} machines.`)
   const nodes: PlannedNode[] = []
   const loads = new Map(hosts.map((host) => [host, 0]))

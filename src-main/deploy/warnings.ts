@@ -9,6 +9,7 @@ const TEXTS: Readonly<Record<ExportWarningCode, (detail: string) => string>> = {
   'old-server': (version) => `The scripts need Redis 6.2 or newer. The source has ${version}, so the export does not keep its version.`,
   'maxmemory-added': (size) => `No maxmemory was set. The export sets ${size}, half of a pod's memory; beyond that, maxmemory-policy applies.`,
   'no-replica': () => 'A shard without a replica is down while its primary restarts.',
+  'min-replicas': (count) => `min-replicas-to-write is ${count}, so a shard with no more replicas than that refuses writes while one of its nodes restarts.`,
   'few-primaries': () => 'With fewer than 3 primaries, there is no majority to replace one that fails.',
   'one-machine': () => 'All nodes are on one machine, so the cluster does not survive its loss. Give three or more addresses to spread them.',
   'no-majority': (host) => `${host} has half of the primaries or more, so no replica takes over when it fails. Give three or more addresses.`,

@@ -13,6 +13,7 @@ const WARNINGS: Readonly<Record<ExportWarningCode, (detail: string) => string>> 
   'old-server': (version) => `脚本需要 Redis 6.2 或更新的版本。来源是 ${version}，因此导出时没有沿用它的版本。`,
   'maxmemory-added': (size) => `原来没有设置 maxmemory。导出的文件把它设为 ${size}，即 Pod 内存的一半；超过后按 maxmemory-policy 处理。`,
   'no-replica': () => '没有副本的分片在主节点重启期间不可用。',
+  'min-replicas': (count) => `min-replicas-to-write 为 ${count}，因此副本数不超过这个值的分片在某个节点重启期间会拒绝写入。`,
   'few-primaries': () => '主节点少于 3 个时，一个发生故障后没有多数派来替换它。',
   'one-machine': () => '所有节点都在一台机器上，这台机器故障时集群也会停止。填写三个或更多地址即可分散节点。',
   'no-majority': (host) => `${host} 上有一半或更多的主节点，它发生故障时不会有副本接管。请填写三个或更多地址。`,

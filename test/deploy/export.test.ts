@@ -33,6 +33,11 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('an e
   })
 })
 
+it('warns where a restart would hold up a shard', () => {
+  const needingOne = (replicas: number): Blueprint => ({ ...plannedBlueprint(3, replicas), settings: ['appendonly yes', 'maxmemory 1000000', 'min-replicas-to-write 1'] })
+  expect([0, 1, 2].map((replicas) => warningsOf('kubernetes', needingOne(replicas)))).toEqual([['no-replica', 'min-replicas'], ['min-replicas'], []])
+})
+
 describe('several machines', () => {
   const hostList = (count: number): string => Array.from({ length: count }, (_, index) => `10.0.0.${index + 1}`).join(', ')
 

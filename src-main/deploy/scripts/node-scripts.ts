@@ -23,14 +23,13 @@ export function cliScript(host: string, port: number): DeployFile {
   return clusterScript('cli.sh', 'cli.sh [COMMAND...]: the command-line client, logged in.', `TIMEOUT=\ncli -c -h ${host} -p ${port} "$@"\n`)
 }
 
-/** @param moreForReady a further condition of the shell on `$node` */
-export function probeScript(moreForReady?: string): DeployFile {
+export function probeScript(): DeployFile {
   return clusterScript('probe.sh', 'probe.sh live|ready PORT. A node that is loading or busy is live. Ready means that the cluster is ok, and a replica is in sync.', `# The caller has a time limit, and BusyBox's timeout would leave a process behind each time.
 TIMEOUT=
 node=127.0.0.1:$2
 case $1 in
   live) is_live "$node" || fail 'The node does not answer.' ;;
-  *) is_ready "$node"${moreForReady === undefined ? '' : ` && ${moreForReady}`} || fail 'The cluster is not ok, or the node is not in sync.' ;;
+  *) is_ready "$node" || fail 'The cluster is not ok, or the node is not in sync.' ;;
 esac
 `)
 }

@@ -47,9 +47,11 @@ is_replica() { [ "$(field "$1" role info replication)" = slave ]; }
 serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }'; }
 
 # The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
+# A primary with neither slots nor replicas has not joined its shard yet.
 is_ready() (
   state=$(ask "$1" cluster info; ask "$1" info replication)
-  has "$state" cluster_state:ok && has "$state" cluster_slots_assigned:16384 && { has "$state" role:master || has "$state" master_link_status:up; }
+  has "$state" cluster_state:ok && has "$state" cluster_slots_assigned:16384 || exit 1
+  if has "$state" role:slave; then has "$state" master_link_status:up; else has "$state" 'connected_slaves:[1-9].*' || serves_slots "$1"; fi
 )
 
 # add_slots NODE FIRST-LAST...

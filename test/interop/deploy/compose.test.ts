@@ -41,6 +41,7 @@ describe.skipIf(['docker-compose', 'busybox', 'openssl'].some((program) => isMis
     expectSuccess(await slotscope(['export', 'compose', '--out', lab.folder, '--no-password']))
     writeFileSync(join(lab.folder, '.env'), env)
     await lab.follow('Start')
+    expect(expectSuccess(await docker.exec('node-7005', ['redis-cli', '-p', '7005', 'role'])), 'when the README says ready').toMatch(/^slave[^]*\nconnected/)
     await docker.mainOf('create').ended
     expect(docker.mainOf('create').output()).toContain(`The cluster is ready at ${host}:7000.`)
 

@@ -64,7 +64,7 @@ class Release {
   }
 
   showLogsOnFailure(): void {
-    onTestFailed(() => console.error(this.kubelet.pods.map(({ object, address, log }) => `--- ${object.metadata.name} ${address}\n${log.slice(-2500)}`).join('\n')))
+    onTestFailed(() => void process.stderr.write(this.kubelet.pods.map(({ object, address, log }) => `--- ${object.metadata.name} ${address}\n${log.slice(-2500)}`).join('\n')))
   }
 
   async close(): Promise<void> {

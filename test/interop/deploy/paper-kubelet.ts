@@ -31,6 +31,8 @@ export class PaperKubelet {
     this.#tools = tools
     lab.network.addBridge('pods', GATEWAY)
     this.#syncing = this.#keepSyncing()
+    // A test would otherwise wait in vain for its pods before it says why.
+    this.#syncing.catch((error: unknown) => process.stderr.write(`The kubelet has stopped: ${String(error)}\n`))
   }
 
   get pods(): PaperPod[] {
@@ -76,7 +78,10 @@ export class PaperKubelet {
     } else if (entry.reported !== pod.isReady) {
       entry.reported = pod.isReady
       const conditions = [{ type: 'Ready', status: pod.isReady ? 'True' : 'False', lastTransitionTime: new Date().toISOString() }]
-      await this.#api('PATCH', `pods/${name}/status`, { status: { phase: 'Running', podIP: pod.address, conditions } })
+      await this.#api('PATCH', `pods/${name}/status`, { metadata: { uid }, status: { phase: 'Running', podIP: pod.address, conditions } }).catch((error: unknown) => {
+        // The pod may have been removed meanwhile.
+        if (this.#pods.has(uid)) throw error
+      })
       await this.#writeNames()
     }
   }

@@ -56,7 +56,7 @@ async function traffic(): Promise<unknown> {
     repeat(async (round) => {
       const key = KEYS[round % KEYS.length]!
       if ((await read('get', key)) !== key) throw new Error(`${key} is lost`)
-      if (round === 0) console.log('running')
+      if (round === 0) process.stdout.write('running\n')
     }),
     repeat(async (round) => {
       const key = `counter:${round % 10}`
@@ -75,5 +75,4 @@ async function eachKey(): Promise<number> {
   return count
 }
 
-console.log(JSON.stringify(await (task === 'traffic' ? traffic() : eachKey())))
-process.exit(0)
+process.stdout.write(`${JSON.stringify(await (task === 'traffic' ? traffic() : eachKey()))}\n`, () => process.exit(0))

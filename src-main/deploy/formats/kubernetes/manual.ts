@@ -1,3 +1,4 @@
+import { greatest } from '../../../engine/extremes.ts'
 import type { Deployment } from '../../deployment.ts'
 import { TLS_FILES } from '../../scripts/secrets-script.ts'
 import type { Manual } from '../readme.ts'
@@ -8,7 +9,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
   const { layout: { name, mayShareHosts }, shards, needsPassword, tls, isPersistent } = deployment
   const names = namesOf(deployment)
   const selector = `-l ${INSTANCE_LABEL}=${name}`
-  const hostCount = 1 + Math.max(...shards.map(({ replicaCount }) => replicaCount))
+  const hostCount = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
   const createSecrets = [
     ...(needsPassword ? [`tr -d '\\r\\n' < secrets/password | kubectl create secret generic ${names.passwordSecret} --from-file=password=/dev/stdin`] : []),
     ...(tls === undefined ? [] : [`kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`]),

@@ -10,16 +10,13 @@ const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
 /** The longest run of before-stop.sh with a replica that can take over, and time to save. */
 export const GRACE_SECONDS = 180
 
-/** A pod whose volume is new is a primary without slots or replicas until it has joined its shard. */
-const HAS_ROLE = '{ is_replica "$node" || serves_slots "$node" || [ "$(field "$node" connected_slaves info replication)" -gt 0 ]; }'
-
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
 export function podScripts(deployment: Deployment): DeployFile[] {
   return [
     startNodeScript(`sh "$HERE/before-start.sh"\nsh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
     beforeStartScript(deployment),
     JOIN,
-    probeScript(HAS_ROLE),
+    probeScript(),
     beforeStopScript(STOP_TIMES),
     cliScript('127.0.0.1', PORTS.client),
     podsScript(deployment),

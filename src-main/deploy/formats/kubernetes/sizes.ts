@@ -1,4 +1,4 @@
-import { DeployRefusal } from '../../blueprint.ts'
+import { DeployRefusal, numberSetting } from '../../blueprint.ts'
 import type { Deployment } from '../../deployment.ts'
 
 const MIB = 1024 ** 2
@@ -19,8 +19,7 @@ export interface Sized {
 
 /** A pod gets twice its maxmemory, because saving forks the server. Its volume holds a snapshot and two append-only files. @throws DeployRefusal */
 export function sizesOf({ settings, usedBytes, layout }: Deployment): Sized {
-  const isMaxmemory = (line: string): boolean => line.startsWith('maxmemory ')
-  const maxmemoryBytes = Number(settings.find(isMaxmemory)?.split(' ')[1]) || 0
+  const maxmemoryBytes = numberSetting(settings, 'maxmemory')
   const usualBytes = maxmemoryBytes > 0 ? Math.max(roundUp(2 * maxmemoryBytes, MIB), LEAST_MEMORY_BYTES) : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
   const memoryBytes = layout.memory === undefined ? usualBytes : bytesOf(layout.memory)
   const leastBytes = Math.max(roundUp(1.25 * maxmemoryBytes, MIB), 64 * MIB)
@@ -28,7 +27,7 @@ export function sizesOf({ settings, usedBytes, layout }: Deployment): Sized {
   const storageBytes = layout.storage === undefined ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), LEAST_STORAGE_BYTES) : bytesOf(layout.storage)
   const addedMaxmemory = maxmemoryBytes > 0 ? undefined : `${Math.floor(memoryBytes / 2 / MIB)}mb`
   return {
-    settings: addedMaxmemory === undefined ? settings : [...settings.filter((line) => !isMaxmemory(line)), `maxmemory ${addedMaxmemory}`],
+    settings: addedMaxmemory === undefined ? settings : [...settings.filter((line) => !line.startsWith('maxmemory ')), `maxmemory ${addedMaxmemory}`],
     memory: quantity(memoryBytes),
     storage: quantity(storageBytes),
     addedMaxmemory,
