@@ -42,18 +42,22 @@ export class BadUrl extends Error {
 /** The source of a pattern for all schemes, with `://`. */
 export const URL_START = String.raw`(?:(?:redis|valkey)s?(?:[+-]sentinel)?|sentinel):\/\/`
 const SENTINEL_PORT = 26379
-const HOST = /^(?:\[([0-9A-Fa-f:.%]+)\]|([^\s:/@[\]]*))(?::(\d*))?$/
+const HOST = /^(?:\[([0-9A-Fa-f:.%]+)\]|([^ \t-\r:/@[\]]*))(?::(\d*))?$/
 const AFTER_LOGIN = /^([^/?#]*)(?:\/([^?#]*))?(?:\?([^#]*))?(?:#(.*))?$/
 const DB = /^\d{1,9}$/
 
-/** By their names in lower case without `_` and `-`, as redis-py, ioredis, go-redis, rueidis and Lettuce have them. */
-const PARAMETERS: ReadonlyMap<string, keyof UrlSettings> = new Map([
-  ['db', 'db'], ['database', 'db'], ['ssl', 'tls'], ['tls', 'tls'], ['username', 'username'], ['user', 'username'], ['password', 'password'],
-  ['sentinelmasterid', 'sentinelGroup'], ['mastername', 'sentinelGroup'], ['masterset', 'sentinelGroup'], ['master', 'sentinelGroup'], ['servicename', 'sentinelGroup'], ['service', 'sentinelGroup'],
-  ['sentinelusername', 'sentinelUsername'], ['sentinelpassword', 'sentinelPassword'],
-])
+/** By their names without `_` and `-`, as redis-py, ioredis, go-redis, rueidis and Lettuce have them. */
+const PARAMETERS: readonly (readonly [RegExp, keyof UrlSettings])[] = [
+  [/^(db|database)$/i, 'db'],
+  [/^(ssl|tls)$/i, 'tls'],
+  [/^user(name)?$/i, 'username'],
+  [/^password$/i, 'password'],
+  [/^(sentinelmasterid|master(name|set)?|service(name)?)$/i, 'sentinelGroup'],
+  [/^sentinelusername$/i, 'sentinelUsername'],
+  [/^sentinelpassword$/i, 'sentinelPassword'],
+]
 /** They tune a client, and have no say in where its commands go. */
-const TUNING = /timeout|^(pool|max|min|conn|retry|library|ssl|socket)|^(protocol|clientname|family|healthcheckinterval|decoderesponses|encoding|skipverify|verifypeer)$/
+const TUNING = /timeout|^(pool|max|min|conn|retry|library|ssl|socket)|^(protocol|clientname|family|healthcheckinterval|decoderesponses|encoding|skipverify|verifypeer)$/i
 
 export function isServerUrl(text: string): boolean {
   return new RegExp(`^${URL_START}`, 'i').test(text)
@@ -81,7 +85,7 @@ export function joinUrls([first, ...more]: readonly ServerUrl[]): ServerUrl {
 
 function readOne(text: string, loneLogin: 'username' | 'password'): ServerUrl {
   if (!isServerUrl(text)) throw new BadUrl('scheme')
-  const scheme = text.slice(0, text.indexOf(':')).toLowerCase()
+  const scheme = text.slice(0, text.indexOf(':'))
   const rest = text.slice(scheme.length + 3)
   const readWithLoginTo = (at: number): ServerUrl => readParts(scheme, rest.slice(0, Math.max(0, at)), rest.slice(at + 1), loneLogin)
   const at = rest.split(/[?#]/, 1)[0]!.lastIndexOf('@')
@@ -97,17 +101,17 @@ function readOne(text: string, loneLogin: 'username' | 'password'): ServerUrl {
 function readParts(scheme: string, login: string, rest: string, loneLogin: 'username' | 'password'): ServerUrl {
   const [, hosts, path = '', query = '', fragment = ''] = AFTER_LOGIN.exec(rest) ?? []
   if (hosts === undefined) throw new BadUrl('form')
-  const isSentinelScheme = scheme.endsWith('sentinel')
+  const isSentinelScheme = /sentinel$/i.test(scheme)
   const parts = new UrlParts()
-  parts.hosts.push(...hosts.split(','))
-  if (/^(rediss|valkeys)/.test(scheme)) parts.set('tls', 'true')
+  parts.hosts.push(...hosts.split(/ *, */))
+  if (/^(rediss|valkeys)/i.test(scheme)) parts.set('tls', 'true')
   for (const segment of path.split('/').filter((each) => each !== '').map(decoded)) parts.set(isSentinelScheme && !DB.test(segment) ? 'sentinelGroup' : 'db', segment)
   if (fragment !== '' && !isSentinelScheme) throw new BadUrl('unknown', '#…')
   parts.set('sentinelGroup', decoded(fragment))
   for (const pair of query.split('&').filter((each) => each !== '')) parts.takeParameter(pair)
   const areSentinels = isSentinelScheme || parts.settings.sentinelGroup !== undefined
   parts.takeLogin(login, isSentinelScheme ? 'password' : loneLogin, areSentinels)
-  return { addresses: parts.hosts.map((host) => addressOf(host.trim(), areSentinels)), areSentinels, settings: parts.settings, unused: parts.unused }
+  return { addresses: parts.hosts.map((host) => addressOf(host, areSentinels)), areSentinels, settings: parts.settings, unused: parts.unused }
 }
 
 class UrlParts {
@@ -124,10 +128,10 @@ class UrlParts {
 
   takeParameter(pair: string): void {
     const [given, value] = splitAt(pair, '=')
-    const name = given.toLowerCase().replace(/[_-]/g, '')
-    const setting = PARAMETERS.get(name)
+    const name = given.replace(/[_-]/g, '')
+    const setting = PARAMETERS.find(([pattern]) => pattern.test(name))?.[1]
     if (setting !== undefined && value !== undefined) this.set(setting, decoded(value))
-    else if (name === 'addr') this.hosts.push(decoded(value ?? ''))
+    else if (/^addr$/i.test(name)) this.hosts.push(decoded(value ?? ''))
     else if (TUNING.test(name)) this.unused.push(given)
     else throw new BadUrl('unknown', given)
   }

@@ -1,3 +1,4 @@
+import { least } from '../../engine/extremes.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../cluster-nodes-text.ts'
 import { ConnectFailure } from '../connect-failure.ts'
@@ -18,7 +19,7 @@ export async function readDatabases(reach: Reach): Promise<Databases> {
   const all = await inTurns(first.primaries, NODES_AT_ONCE, (node) => databasesAt(first, node).catch(unknownIfLost))
   const counts = all.flatMap(({ count }) => count ?? [])
   const filled = [...Map.groupBy(all.flatMap((each) => each.filled), ({ db }) => db)].map(([db, sizes]) => ({ db, keyCount: sizes.reduce((sum, { keyCount }) => sum + keyCount, 0) }))
-  return { count: counts.length === 0 ? undefined : Math.min(...counts), filled: filled.sort((a, b) => a.db - b.db), isCounted: all.length > 0 && all.every(({ isCounted }) => isCounted) }
+  return { count: counts.length === 0 ? undefined : least(counts), filled: filled.sort((a, b) => a.db - b.db), isCounted: all.length > 0 && all.every(({ isCounted }) => isCounted) }
 }
 
 async function databasesAt(reach: Reach, node: NodeLabel): Promise<Databases> {

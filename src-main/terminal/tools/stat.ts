@@ -1,5 +1,6 @@
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { databaseSizesIn } from '../../explorer/keyspace-info.ts'
 import { rounds } from './rounds.ts'
 import { type ToolRun, twoPlaces, unlessError } from './tool.ts'
 
@@ -33,7 +34,7 @@ export async function stat(run: ToolRun): Promise<number> {
 }
 
 function keyCountOf(fields: ReadonlyMap<string, string>): number {
-  return [...fields].reduce((total, [name, value]) => total + Number(/^db\d+:keys=(\d+)/.exec(`${name}:${value}`)?.[1] ?? 0), 0)
+  return databaseSizesIn(fields).reduce((total, { keyCount }) => total + keyCount, 0)
 }
 
 export function sizeText(sizeBytes: number): string {
