@@ -19,7 +19,7 @@ export const SUBCOMMAND_HELP: ReadonlyMap<string, SubcommandHelp> = new Map([
   ['trace', { usage: 'trace [-h HOST -p PORT] [--json] [command ...]', summary: 'follow the redirects of a command, hop by hop' }],
   ['proxy', { usage: 'proxy --port N [--single] HOST:PORT', summary: 'let applications reach a cluster through one local port, and report on them' }],
   ['export', { usage: 'export compose|redis-conf|systemd|kubernetes [HOST:PORT] --out DIR', summary: 'write the files that deploy a cluster of the same shape' }],
-  ['review', { usage: 'review FILE|FOLDER [--json]', summary: 'say what a compose file or a folder of redis.conf files would form, and what is wrong' }],
+  ['review', { usage: 'review FILE|FOLDER [--strict] [--json]', summary: 'say what the files of a deployment would form, and what is wrong with them' }],
   ['completion', { usage: 'completion bash|zsh|fish', summary: 'print a script that lets Tab complete subcommands and options' }]
 ])
 

@@ -1,48 +1,76 @@
-import { readFileSync, statSync } from 'node:fs'
+import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { globSync } from 'tinyglobby'
-import { MOST_REVIEWED, REVIEWED_NAMES } from '../contract/review.ts'
+import { isMissedIfAbsent, isReviewed, MOST_REVIEWED, UNREVIEWED_FOLDER } from '../contract/review.ts'
 import { DeployRefusal } from '../deploy/blueprint.ts'
-import type { DeployFile } from '../deploy/deploy-data.ts'
-import type { Review } from '../deploy/review/review-data.ts'
+import type { Review, ReviewedNode, ReviewFinding } from '../deploy/review/review-data.ts'
 import { reviewFiles } from '../deploy/review/review.ts'
 import { systemText } from '../explorer/connect-failure.ts'
 import { textOfFile, UnreadableText } from '../explorer/user-text.ts'
 import { quietProgram, runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
 
-const MOST_DEPTH = 4
+const MOST_FOLDERS = 20_000
+const MOST_NAMES_SHOWN = 12
+const MARKS = { problem: '[ERR]', warning: '[WARNING]', unjudged: '[NOT JUDGED]' } as const
 
 /** `slotscope review FILE|FOLDER`. Ends with 1 if it has found a problem. */
 export async function reviewCommand(argv: string[], io: CliIo): Promise<number> {
   let exitCode = 0
   const program = quietProgram('slotscope review', io)
-    .description('Says what cluster a compose file or a folder of redis.conf files would form, and what is wrong with it. Starts nothing. The exit code is 1 if there is a problem.')
-    .argument('<path>', 'a compose file, a redis.conf, or a folder')
+    .description('Says what the files of a deployment would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. The exit code is 1 if there is a problem.')
+    .argument('<path>', 'a folder, or a compose file, Kubernetes manifest, Dockerfile, script, redis.conf or nodes.conf')
+    .option('--strict', 'end with 1 also if a part was not judged')
     .option('--json', 'print JSON')
-    .action((path: string, { json }: { json?: boolean }) => {
+    .action((path: string, { json, strict }: { json?: boolean; strict?: boolean }) => {
       try {
-        const review = reviewFiles(filesAt(path))
+        const review = reviewAt(path)
         io.stdout.write(`${json === true ? JSON.stringify(review) : reviewLines(review).join('\n')}\n`)
-        exitCode = Number(review.findings.some(({ level }) => level === 'problem'))
+        exitCode = Number(review.findings.some(({ level }) => level === 'problem' || (strict === true && level === 'unjudged')))
       } catch (error) {
         if (!(error instanceof DeployRefusal) && !(error instanceof Error && 'code' in error)) throw error
-        io.stderr.write(error instanceof DeployRefusal ? `${error.message}\n` : `Cannot read ${path}: ${systemText(error as NodeJS.ErrnoException)}.\n`)
+        io.stderr.write(error instanceof DeployRefusal ? `${error.message}\n` : `Cannot read ${(error as NodeJS.ErrnoException).path ?? path}: ${systemText(error as NodeJS.ErrnoException)}.\n`)
         exitCode = 1
       }
     })
   return runProgram(program, argv, () => exitCode)
 }
 
-/** A compose file comes with the files around it that it may mount, but without other compose files. */
-function filesAt(path: string): DeployFile[] {
-  const isFolder = statSync(path).isDirectory()
-  const folder = isFolder ? path : dirname(path)
-  const around = isFolder || /\.ya?ml$/i.test(path) ? globSync('**', { cwd: folder, dot: true, deep: MOST_DEPTH, ignore: ['**/node_modules', '**/.git'], followSymbolicLinks: false }).filter((name) => REVIEWED_NAMES.test(name)).sort() : []
-  const names = isFolder ? around : [basename(path), ...around.filter((name) => !/\.ya?ml$/i.test(name))]
-  const sizeBytes = names.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0)
-  if (names.length > MOST_REVIEWED.files || sizeBytes > MOST_REVIEWED.chars) throw new DeployRefusal(`${folder} has more than ${MOST_REVIEWED.files} such files, or more than ${MOST_REVIEWED.chars / 1e6} MB of them. Put the deployment into a folder of its own.`)
-  return names.map((name) => ({ path: name, text: textOf(readFileSync(join(folder, name))) }))
+/** A file comes with the files around it, which it may mount, copy or include. If those are too many, it is reviewed without them. */
+function reviewAt(path: string): Review {
+  const entry = statSync(path).isDirectory() ? undefined : basename(path)
+  const folder = entry === undefined ? path : dirname(path)
+  const fits = (names: readonly string[]): boolean => names.length <= MOST_REVIEWED.files && names.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0) <= MOST_REVIEWED.chars
+  const listing = listingOf(folder)
+  const around = listing && [...new Set([...(entry === undefined ? [] : [entry]), ...listing.names])]
+  const names = around !== undefined && fits(around) ? around : entry !== undefined && fits([entry]) ? [entry] : undefined
+  if (names === undefined) throw new DeployRefusal(`${path} has more than ${MOST_REVIEWED.files} such files, or more than ${MOST_REVIEWED.chars / 1e6} MB of them. Put the deployment into a folder of its own.`)
+  const wouldBeOpened = (name: string): boolean => isMissedIfAbsent(name) && !listing!.unread.some((place) => `${name}/`.startsWith(`${place}/`))
+  return reviewFiles(names.map((name) => ({ path: name, text: textOf(readFileSync(join(folder, name))) })), { entry, wouldBeOpened: names === around ? wouldBeOpened : undefined })
+}
+
+/** The files to review, and the places that were not read: links to folders, and what a server's own user has locked. undefined if there are too many folders. */
+function listingOf(folder: string): { readonly names: string[]; readonly unread: string[] } | undefined {
+  const [names, unread, folders] = [[] as string[], [] as string[], ['']]
+  for (const inner of folders) {
+    if (folders.length > MOST_FOLDERS) return undefined
+    for (const found of readdirSync(join(folder, inner), { withFileTypes: true })) {
+      const name = inner + found.name
+      if (!found.isDirectory() && !found.isSymbolicLink() && !isReviewed(name)) continue
+      if (!isReadable(join(folder, name))) unread.push(name)
+      else if (found.isDirectory()) folders.push(...(UNREVIEWED_FOLDER.test(found.name) || name.split('/').length > MOST_REVIEWED.depth ? [] : [`${name}/`]))
+      else (isReviewed(name) && statSync(join(folder, name)).isFile() ? names : unread).push(name)
+    }
+  }
+  return { names: names.sort(), unread }
+}
+
+function isReadable(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK)
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Settings are ASCII, so a comment in an unknown code page does no harm. */
@@ -55,12 +83,30 @@ function textOf(bytes: Buffer): string {
   }
 }
 
-function reviewLines({ nodes, shape, findings }: Review): string[] {
+function nodeText({ role, port, busPort, announced, published, slots }: ReviewedNode): string {
+  const parts = [role === 'cluster' ? '' : role === 'unknown' ? 'role unknown' : role, `port ${port || '?'}`, busPort === 0 ? '' : `bus ${busPort}`, `announces ${announced}`, published && `publishes ${published.join(' ') || 'nothing'}`, slots && `slots ${slots}`]
+  return parts.filter(Boolean).join(', ')
+}
+
+function namesText(names: readonly string[]): string {
+  return names.slice(0, MOST_NAMES_SHOWN).join(', ') + (names.length > MOST_NAMES_SHOWN ? ` and ${names.length - MOST_NAMES_SHOWN} more` : '')
+}
+
+/** The same fault with another port at each of many nodes is one line. */
+function findingLines(same: readonly ReviewFinding[]): string[] {
+  const line = ({ level, text }: ReviewFinding, names: readonly string[]): string => `${MARKS[level]} ${names.length === 0 ? '' : `${namesText(names)}: `}${text}`
+  if (same.length < 3 || same[0]!.code === 'refused-setting') return same.map((finding) => line(finding, finding.names))
+  return [`${line(same[0]!, [...new Set(same.flatMap(({ names }) => names))])} The same for ${namesText(same.slice(1).map(({ detail }) => detail))}.`]
+}
+
+function reviewLines({ nodes, shape, findings, others }: Review): string[] {
   const width = nodes.reduce((most, { name }) => Math.max(most, name.length), 0)
+  const isPartial = findings.some(({ level }) => level === 'unjudged') && !findings.some(({ level }) => level === 'problem')
   return [
-    ...nodes.map(({ name, port, busPort, announced, published }) => `${name.padEnd(width)}  port ${port}, bus ${busPort}, announces ${announced}${published === undefined ? '' : `, publishes ${published.join(' ') || 'nothing'}`}`),
-    ...(shape === undefined ? [] : [`Primaries: ${shape.primaries}. Replicas: ${shape.replicas}.`]),
-    ...findings.map(({ level, names, text }) => `${level === 'problem' ? '[ERR]' : '[WARNING]'} ${names.length === 0 ? '' : `${names.join(', ')}: `}${text}`),
-    ...(findings.length === 0 ? ['[OK] Nothing is wrong.'] : []),
+    ...nodes.map((node) => `${node.name.padEnd(width)}  ${nodeText(node)}`),
+    ...(shape === undefined ? [] : [`Primaries: ${shape.primaries}. Replicas: ${shape.replicas}.${shape.sentinels === undefined ? '' : ` Sentinels: ${shape.sentinels}.`}`]),
+    ...(others.length === 0 ? [] : [`No server was seen in these, and they were not reviewed: ${namesText(others)}.`]),
+    ...[...Map.groupBy(findings, ({ code }) => code).values()].flatMap(findingLines),
+    ...(findings.length === 0 ? ['[OK] Nothing is wrong.'] : isPartial ? ['No problem was found, but not everything could be judged.'] : []),
   ]
 }

@@ -11,7 +11,8 @@ export class FileReview {
     this.#bridge = bridge
   }
 
-  async show(name: string, files: readonly DeployFile[]): Promise<void> {
-    this.shown = { name, result: await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })) }) }
+  /** @param isFolder whether these are all files of a folder that are reviewed */
+  async show(name: string, files: readonly DeployFile[], isFolder = false): Promise<void> {
+    this.shown = { name, result: await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })), isFolder }) }
   }
 }

@@ -1,50 +1,132 @@
-import type { ReviewCode, ReviewFinding } from './review-data.ts'
+import type { ProblemCode, ReviewCode, ReviewFinding, UnjudgedCode, WarningCode } from './review-data.ts'
+import { unsetVariablesIn } from './unknown.ts'
 
-type Wording = readonly [level: ReviewFinding['level'], words: (detail: string) => string]
+type Wordings<Code extends string> = Readonly<Record<Code, (detail: string) => string>>
 
-const WORDINGS: Readonly<Record<ReviewCode, Wording>> = {
-  'no-nodes': ['problem', () => 'No Redis or Valkey server was found in these files.'],
-  'unreadable': ['problem', (why) => `This cannot be read: ${why}.`],
-  'odd-blank': ['problem', (line) => `Line ${line} has a no-break or full-width space, as text from web pages often does. Only a plain space separates words.`],
-  'missing-file': ['warning', (path) => `${path} is not among the files, so its settings are unknown. Open the whole folder.`],
-  'unset-variable': ['warning', (name) => `The variable ${name} has no value in these files. Set it before you start, for example in .env.`],
-  'cluster-off': ['problem', () => 'Cluster mode is off. Set cluster-enabled yes.'],
-  'same-port': ['problem', (port) => `Port ${port} of the machine is taken twice, so the second node will not start.`],
-  'same-address': ['problem', (address) => `Several nodes have the address ${address}. Each needs its own.`],
-  'same-nodes-file': ['problem', (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir or cluster-config-file.`],
-  'bus-port-too-high': ['problem', (port) => `The cluster bus would need port ${port}. Choose a port of 55535 or less, or set cluster-port.`],
-  'bus-not-published': ['problem', (port) => `The bus port ${port} is not published, but other nodes are sent to the host. Creating the cluster will wait for ever.`],
-  'port-not-published': ['problem', (port) => `Port ${port} is not published, but clients and replicas are sent to the host.`],
-  'announced-port': ['problem', (ports) => `The announced port is not the published one (${ports}). Set cluster-announce-port and cluster-announce-bus-port to the ports of the host.`],
-  'inside-address': ['problem', (address) => `Redirects name ${address || 'the container\'s own address'}, which leads nowhere from outside Docker's network. Set cluster-announce-ip to an address of the host.`],
-  'announces-loopback': ['problem', (host) => `The node announces ${host}, which for every other container is that container itself. Announce an address of the host.`],
-  'binds-loopback': ['problem', (host) => `The node listens only on ${host}, where nobody else reaches it. Bind the address that it announces, or 0.0.0.0.`],
-  'no-common-network': ['problem', () => 'These nodes share no network and announce no address of the host, so they cannot reach each other.'],
-  'no-masterauth': ['problem', () => 'There is a password but no masterauth, so a replica cannot log in to its primary.'],
-  'open-to-all': ['warning', () => 'There is no password, and anybody who reaches the machine can connect. Set requirepass and masterauth.'],
-  'few-primaries': ['warning', (count) => `With ${count} primaries, no majority is left to replace one that fails. redis-cli wants at least 3.`],
-  'unknown-member': ['problem', (address) => `The cluster is created with ${address}, but no node of these files is there.`],
-  'not-created': ['warning', () => 'Nothing here creates the cluster. After the start, run slotscope trib create with the addresses of the nodes.'],
+const PROBLEMS: Wordings<ProblemCode> = {
+  'no-nodes': () => 'No Redis or Valkey server was found in these files.',
+  'unreadable': (why) => `This cannot be read: ${why}.`,
+  'odd-blank': (line) => `Line ${line} has a no-break or full-width space, as text from web pages often does. Only a plain space separates words.`,
+  'refused-setting': (why) => `The server will not start: ${why}.`,
+  'missing-mount': (path) => `${path} is mounted but does not exist. Docker would make an empty folder in its place, and the server would not get the file.`,
+  'missing-copy': (path) => `The Dockerfile copies ${path}, which does not exist, so the image cannot be built.`,
+  'no-such-file': (path) => `${path} will not be there when the server starts. Mount, copy or make it.`,
+  'image-variable': (names) => `The image does not start without ${names}.`,
+  'crlf-script': (path) => `${path} has Windows line ends, with which Linux cannot run it. Save it with LF.`,
+  'container-ends': () => 'The server goes into the background and nothing else keeps running, so the container ends at once. Set daemonize no, and start it without &.',
+  'blocks-script': () => 'A server is started in the foreground, so the script never comes to the lines after it. Add & or daemonize yes.',
+  'cluster-off': () => 'Cluster mode is off. Set cluster-enabled yes.',
+  'same-port': (port) => `Port ${port} of the machine is taken twice, so the second node will not start.`,
+  'same-address': (address) => `Several nodes have the address ${address}. Each needs its own.`,
+  'same-nodes-file': (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir or cluster-config-file.`,
+  'bus-port-too-high': (port) => `The cluster bus would need port ${port}. Choose a port of 55535 or less, or set cluster-port.`,
+  'bus-not-published': (port) => `The bus port ${port} is not published, but other nodes are sent to the host. Creating the cluster will wait for ever.`,
+  'port-not-published': (port) => `Port ${port} is not published, but clients and replicas are sent to the host.`,
+  'published-port-unused': (ports) => `Nothing listens on the port that is published (${ports}). Publish the server's port, or let it listen on this one.`,
+  'announced-port': (ports) => `The announced port is not the published one (${ports}). Set cluster-announce-port and cluster-announce-bus-port to the ports of the host.`,
+  'announces-loopback': (host) => `The node announces ${host}, which for every other container is that container itself. Announce an address of the host.`,
+  'announces-nobody': (address) => `It announces ${address}, where the others do not find it. Announce the address and port on which it listens, or those that are published.`,
+  'binds-loopback': (host) => `The node listens only on ${host}, where nobody else reaches it. Bind the address that it announces, or 0.0.0.0.`,
+  'binds-foreign': (host) => `The server binds ${host}, which is not an address of its container, so it will not start. Bind 0.0.0.0.`,
+  'protected-mode': () => 'Protected mode is on and there is no password, so the server refuses everybody from another address. Set requirepass and masterauth.',
+  'no-common-network': () => 'These nodes share no network and announce no address of the host, so they cannot reach each other.',
+  'outside-subnet': (address) => `The address ${address} is not in a subnet of its network, so Docker will not start the container.`,
+  'no-masterauth': () => 'There is a password but no masterauth, so a replica cannot log in to its primary.',
+  'wrong-password': (setting) => `The login (${setting}) is missing, or is not one that the server accepts.`,
+  'unknown-member': (address) => `The cluster is created with ${address}, but no node of these files is there.`,
+  'too-few-primaries': (count) => `This would make ${count} primaries, and the command refuses fewer than 3. Add nodes, or ask for fewer replicas.`,
+  'names-in-create': (host) => `The cluster is created with the name ${host}, but redis-cli takes only IP addresses there before Redis 7.`,
+  'not-confirmed': () => 'The create command asks for "yes", and nobody can type it there. Add --cluster-yes.',
+  'meet-unreachable': (address) => `The create command tells all nodes to meet at ${address}, where they do not reach that node's bus. It will wait for ever.`,
+  'unknown-primary': (address) => `The primary is said to be at ${address}, but no server of these files is reached there.`,
+  'sentinel-hostname': (host) => `Sentinel will not start with the name ${host}. Add "sentinel resolve-hostnames yes", or give an IP address.`,
+  'sentinel-file': () => 'Sentinel will not start without a configuration file that it can write. Copy the file to a writable place first.',
+  'quorum-too-high': (counts) => `The quorum is greater than the number of sentinels (${counts}), so they will never fail over.`,
+  'refused-manifest': (field) => `Kubernetes will refuse this, or never start its pods. Correct ${field}.`,
+  'service-without-pods': (target) => `The Service leads to no server (${target}). Check its selector and targetPort.`,
+  'slots-uncovered': (count) => `${count} of the 16384 slots have no owner. Run slotscope trib fix.`,
+  'slots-failed': (count) => `${count} slots belong to a primary that has failed. Start it again, or let a replica take over.`,
 }
+
+const WARNINGS: Wordings<WarningCode> = {
+  'inside-address': (address) => `Redirects name ${address || 'the container\'s own address'}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines. For those, set cluster-announce-ip to an address of the host.`,
+  'sentinel-inside-address': (address) => `Sentinel gives clients ${address}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines.`,
+  'docker-desktop-name': (host) => `Only Docker Desktop knows ${host} by itself. On Linux it needs extra_hosts, and clients on the host need it in their hosts file.`,
+  'open-to-all': () => 'There is no password, and anybody who reaches the machine can connect. Set requirepass and masterauth.',
+  'few-primaries': (count) => `With ${count} primaries, no majority is left to replace one that fails. redis-cli wants at least 3.`,
+  'not-created': () => 'Nothing here creates the cluster. After the start, run slotscope trib create with the addresses of the nodes.',
+  'standalone': () => 'This server runs alone: it has no cluster mode, no primary and no replica.',
+  'spare-port': (port) => `Port ${port} is published, but nothing listens on it.`,
+  'probe-port': (port) => `The health check asks port ${port}, on which nothing listens, so it will never pass.`,
+  'ignored-variable': (name) => `The image ignores ${name}.`,
+  'taken-from': (paths) => `A mount lies outside these files, so the file with the same name was read in its place (${paths}).`,
+  'taken-dockerfile': (paths) => `The image is taken to be built from the Dockerfile among these files (${paths}).`,
+  'made-by-script': (script) => `Files that the servers need exist only after ${script} has run. They were judged as it would write them.`,
+  'few-sentinels': (count) => `Use at least 3 sentinels. With ${count}, the loss of one ends all failovers.`,
+  'no-replica': () => 'Sentinel watches this primary, but it has no replica that could take over.',
+  'monitors-nothing': () => 'This sentinel has no "sentinel monitor" line, so it watches nothing.',
+  'shared-sentinel-file': (path) => `Several sentinels write their state and their id into ${path}. Give each its own copy.`,
+  'no-masterauth-after-failover': () => 'After a failover this server becomes a replica, and its masterauth will not let it log in.',
+  'state-not-kept': (path) => `${path} is not on a persistent volume, so a pod that is replaced has forgotten its cluster and its keys.`,
+  'node-failing': () => 'These nodes had failed, or could not be reached, when this was written.',
+  'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix.`,
+}
+
+const UNJUDGED: Wordings<UnjudgedCode> = {
+  'missing-file': (path) => `${path} is not among the files, so what it sets is not known. Open the whole folder.`,
+  'unset-variable': (name) => `The variable ${name} has no value in these files. Set it before you start, for example in .env.`,
+  'unknown-value': (what) => `This is only known when it runs: ${what}.`,
+  'unknown-setting': (setting) => `${setting} may belong to a module or to a newer server, and was not checked.`,
+  'unknown-image': (image) => `What the image ${image} starts is not known.`,
+  'unknown-command': (command) => `What ${command} does is not known.`,
+  'unread-script': (where) => `A script could not be followed (${where}).`,
+  'no-server-found': () => 'It seems to be about Redis or Valkey, but no server was found that it starts.',
+  'elsewhere': (address) => `Whether a server is at ${address} cannot be told from these files.`,
+  'which-machine': (port) => `These files all use port ${port}. That works only if each is for a machine of its own, which they do not say.`,
+  'unused-file': () => 'Nothing here starts a server with this file.',
+  'other-deployment': () => 'This is another way to start servers. Review it by itself.',
+  'template': () => 'This is a template. Review the files that are made from it, for a Helm chart the output of helm template.',
+  'operator': (kind) => `An operator makes the servers of this ${kind}, and how is not known.`,
+  'unread-part': (part) => `${part} was not followed.`,
+}
+
+const LEVELS = [['problem', PROBLEMS], ['warning', WARNINGS], ['unjudged', UNJUDGED]] as const
 
 /** Collects findings. The same one about several nodes becomes one. */
 export class Findings {
   readonly #found = new Map<string, { readonly code: ReviewCode; readonly detail: string; readonly names: Set<string> }>()
 
-  add(code: ReviewCode, names: readonly string[], detail = ''): void {
+  add(code: ReviewCode, names: readonly string[], detail: string | number = ''): void {
     const key = `${code} ${detail}`
-    if (!this.#found.has(key)) this.#found.set(key, { code, detail: printable(detail), names: new Set() })
-    for (const name of names) this.#found.get(key)!.names.add(printable(name))
+    if (!this.#found.has(key)) this.#found.set(key, { code, detail: String(detail), names: new Set() })
+    for (const name of names) this.#found.get(key)!.names.add(name)
   }
 
-  /** Problems first. */
+  /** A value that is not known: for want of a variable, if it has one in it. */
+  addUnknown(name: string, what: string, value = ''): void {
+    const variables = unsetVariablesIn(value)
+    if (variables.length === 0) this.add('unknown-value', [name], what)
+    for (const variable of variables) if (!this.#found.has(`unset-variable ${variable}`)) this.add('unset-variable', [], variable)
+  }
+
+  addAll(other: Findings): void {
+    for (const { code, names, detail } of other.#found.values()) this.add(code, [...names], detail)
+  }
+
+  has(...codes: readonly ReviewCode[]): boolean {
+    return [...this.#found.values()].some(({ code }) => codes.includes(code))
+  }
+
+  /** Problems first, then warnings, then what was not judged. */
   get all(): ReviewFinding[] {
-    const all = [...this.#found.values()].map(({ code, detail, names }) => ({ code, detail, names: [...names], level: WORDINGS[code][0], text: WORDINGS[code][1](detail) }))
-    return all.sort((a, b) => Number(a.level === 'warning') - Number(b.level === 'warning'))
+    return LEVELS.flatMap(([level, wordings]) => [...this.#found.values()].filter(({ code }) => code in wordings).map(({ code, detail, names }) => {
+      const shown = printable(detail)
+      return { code, detail: shown, names: [...names].map(printable), level, text: (wordings as Wordings<ReviewCode>)[code](shown) }
+    }))
   }
 }
 
-/** Text from a file must not control a terminal. */
+/** Text from a file must not control a terminal. What is unknown in it is shown as `?`. */
 export function printable(text: string): string {
-  return text.slice(0, 300).replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)!.toString(16)}}`)
+  return text.slice(0, 300).replace(/⟦(\$\w+)⟧/g, '$1').replace(/⟦[^⟧]*⟧?|\b240\.\d+\.\d+\.\d+/g, '?').replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)!.toString(16)}}`)
 }

@@ -1,14 +1,28 @@
 /* The result of a review as plain data. It goes to the page as it is. */
 
-export type ReviewCode =
-  | 'no-nodes' | 'unreadable' | 'odd-blank' | 'missing-file' | 'unset-variable' | 'cluster-off' | 'same-port' | 'same-address' | 'same-nodes-file' | 'bus-port-too-high'
-  | 'bus-not-published' | 'port-not-published' | 'announced-port' | 'inside-address' | 'announces-loopback' | 'binds-loopback' | 'no-common-network'
-  | 'no-masterauth' | 'open-to-all' | 'few-primaries' | 'unknown-member' | 'not-created'
+/** The deployment won't start or form, or clients won't reach it. */
+export type ProblemCode =
+  | 'no-nodes' | 'unreadable' | 'odd-blank' | 'refused-setting' | 'missing-mount' | 'missing-copy' | 'no-such-file' | 'image-variable' | 'crlf-script' | 'container-ends' | 'blocks-script'
+  | 'cluster-off' | 'same-port' | 'same-address' | 'same-nodes-file' | 'bus-port-too-high' | 'bus-not-published' | 'port-not-published' | 'published-port-unused' | 'announced-port'
+  | 'announces-loopback' | 'announces-nobody' | 'binds-loopback' | 'binds-foreign' | 'protected-mode' | 'no-common-network' | 'outside-subnet' | 'no-masterauth' | 'wrong-password'
+  | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'
+  | 'refused-manifest' | 'service-without-pods' | 'slots-uncovered' | 'slots-failed'
+
+export type WarningCode =
+  | 'inside-address' | 'sentinel-inside-address' | 'docker-desktop-name' | 'open-to-all' | 'few-primaries' | 'not-created' | 'standalone' | 'spare-port' | 'probe-port' | 'ignored-variable'
+  | 'taken-from' | 'taken-dockerfile' | 'made-by-script' | 'few-sentinels' | 'no-replica' | 'monitors-nothing' | 'shared-sentinel-file' | 'no-masterauth-after-failover'
+  | 'state-not-kept' | 'node-failing' | 'open-slot'
+
+/** A part that the review did not understand, and so says nothing about. */
+export type UnjudgedCode =
+  | 'missing-file' | 'unset-variable' | 'unknown-value' | 'unknown-setting' | 'unknown-image' | 'unknown-command' | 'unread-script' | 'no-server-found' | 'elsewhere' | 'which-machine'
+  | 'unused-file' | 'other-deployment' | 'template' | 'operator' | 'unread-part'
+
+export type ReviewCode = ProblemCode | WarningCode | UnjudgedCode
 
 export interface ReviewFinding {
   readonly code: ReviewCode
-  /** `problem`: the cluster won't form, or clients won't reach it. */
-  readonly level: 'problem' | 'warning'
+  readonly level: 'problem' | 'warning' | 'unjudged'
   /** The services or files that it is about. */
   readonly names: readonly string[]
   /** The port, address, path or reason that it is about. */
@@ -18,22 +32,30 @@ export interface ReviewFinding {
 }
 
 export interface ReviewedNode {
-  /** Of its service or file. */
+  /** Of its service, pod or file. */
   readonly name: string
+  /** A node of a cluster that gets its role only when the cluster is created is `cluster`. */
+  readonly role: 'cluster' | 'primary' | 'replica' | 'sentinel' | 'standalone' | 'unknown'
+  /** 0 if it is not known. */
   readonly port: number
+  /** 0 without cluster mode. */
   readonly busPort: number
   /** The address that it gives to clients and other nodes; its host is `?` where only the running node will know it. */
   readonly announced: string
-  /** Ports of the host that lead to it; undefined if it runs on the host itself. */
+  /** Ports of the host that lead to it; undefined unless it runs in a network of Docker. */
   readonly published: readonly number[] | undefined
   readonly networks: readonly string[]
+  /** The slots that a nodes.conf gives it, like `0-5460`. */
+  readonly slots?: string | undefined
 }
 
-/** What some files would form, and what is wrong with them. */
+/** What some files would form, and what is wrong with them. Nothing is wrong only if there is no finding of any level. */
 export interface Review {
-  readonly kind: 'compose' | 'redis-conf'
+  readonly kind: 'compose' | 'redis-conf' | 'kubernetes' | 'dockerfile' | 'nodes-conf'
   readonly nodes: readonly ReviewedNode[]
-  /** undefined if nothing in the files creates the cluster. */
-  readonly shape: { readonly primaries: number; readonly replicas: number } | undefined
+  /** undefined if nothing in the files makes a cluster or a replica. `sentinels` is left out where there are none. */
+  readonly shape: { readonly primaries: number; readonly replicas: number; readonly sentinels?: number } | undefined
   readonly findings: readonly ReviewFinding[]
+  /** Services and containers that are no Redis or Valkey, and were not reviewed. */
+  readonly others: readonly string[]
 }

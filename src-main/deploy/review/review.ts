@@ -1,97 +1,145 @@
 import { posix } from 'node:path'
-import { isLoopback, parseAddress } from '../../explorer/address.ts'
 import type { DeployFile } from '../deploy-data.ts'
+import { announcedHost, checkCluster } from './checks/cluster.ts'
+import { checkReplication } from './checks/replication.ts'
+import { checkServers } from './checks/servers.ts'
+import { Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from './deployment.ts'
+import { printable } from './findings.ts'
+import { OpenedFiles, openedPath, shownPath } from './opened-files.ts'
 import type { Review, ReviewedNode } from './review-data.ts'
-import { announcedHost, checkNodes, machineOf } from './checks.ts'
-import { readCompose } from './compose-nodes.ts'
-import { shellWords } from './compose-values.ts'
-import { Findings, printable } from './findings.ts'
-import { type Directives, nearestFile, type NodeSetup, portsOf, readDirectives, valueOf } from './node-setup.ts'
+import { followCompose } from './sources/compose.ts'
+import { followConfFiles, isServerConf, isTemplate } from './sources/conf-files.ts'
+import { DOCKERFILE } from './sources/dockerfile.ts'
+import { addMadeFiles, followScripts, followUnits, isScript, makesCluster, startsServers } from './sources/host-scripts.ts'
+import { followManifests, isHelmTemplate, isManifest } from './sources/kubernetes.ts'
+import { isNodesConf, reviewNodesConf } from './sources/nodes-conf.ts'
+import { Docker, newService, serverDockerfiles } from './sources/services.ts'
+import { NotFollowed } from './unknown.ts'
 
-/** Says what a compose file, or else some redis.conf files, would form, and what is wrong with them. Starts nothing and connects nowhere. */
-export function reviewFiles(files: readonly DeployFile[]): Review {
-  const findings = new Findings()
-  const composeFile = composeFileIn(files)
-  for (const file of files) if (file === composeFile || !/\.(ya?ml|sh)$/i.test(file.path)) findOddBlank(file, findings)
-  const compose = composeFile && readCompose(composeFile, files, findings)
-  const nodes = composeFile === undefined ? confNodes(files, findings) : (compose?.nodes ?? [])
-  if (nodes.length === 0 && (composeFile === undefined || compose !== undefined)) findings.add('no-nodes', [])
-  checkNodes(nodes, findings)
-  const shape = nodes.length === 0 ? undefined : shapeOf([...(compose?.commands ?? []), ...files.filter(({ path }) => /\.sh$/i.test(path)).map(({ text }) => text)], nodes, findings)
-  return { kind: composeFile === undefined ? 'redis-conf' : 'compose', nodes: nodes.map(shown), shape, findings: findings.all }
+export interface ReviewOptions {
+  /** The file to review. The others only count as far as it uses them. */
+  readonly entry?: string | undefined
+  /** For a whole folder: whether a file with this path would be among the files if it existed. Without it, no file is known to be missing. */
+  readonly wouldBeOpened?: ((path: string) => boolean) | undefined
 }
 
-function findOddBlank({ path, text }: DeployFile, findings: Findings): void {
-  const at = text.split(/\r\n|\r|\n/).findIndex((line) => /^[^#]*[\u00a0\u3000]/.test(line))
-  if (at !== -1) findings.add('odd-blank', [path], String(at + 1))
+const ABOUT_SERVERS = /redis|valkey/i
+const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insight|exporter|commander))|(redis|valkey)-server|^kind:.*(redis|valkey)/im
+
+/** Says what these files would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. */
+export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened }: ReviewOptions = {}): Review {
+  const files = given.map(({ path, text }) => ({ path: posix.normalize(path), text: text.replace(/^\ufeff/, '') }))
+  const chosen = files.filter(({ path }) => entry === undefined || path === entry)
+  const states = chosen.filter(isNodesConf)
+  if (states.length > 0 && !chosen.some((file) => !states.includes(file) && (isServerConf(file) || isCompose(file) || isManifest(file) || startsServers(file)))) return reviewNodesConf(states)
+  const deployment = new Deployment(new OpenedFiles(files, wouldBeOpened))
+  const kind = followWithinLimits(deployment, files, chosen)
+  nameServers(deployment.servers)
+  checkServers(deployment)
+  const cluster = checkCluster(deployment)
+  const roles = checkReplication(deployment)
+  reportLeftovers(deployment, chosen)
+  if (deployment.servers.length === 0 && deployment.findings.all.length === 0) deployment.findings.add('no-nodes', [])
+  const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
+  return { kind, nodes, shape: shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
 }
 
-/** The one with the usual name, else any that has services, else a YAML file that is all there is. */
-function composeFileIn(files: readonly DeployFile[]): DeployFile | undefined {
-  const yamls = files.filter(({ path }) => /\.ya?ml$/i.test(path)).sort((a, b) => a.path.length - b.path.length)
-  return yamls.find(({ path }) => /(^|\/)(docker-)?compose\.ya?ml$/i.test(path)) ?? files.find(({ text }) => /^["']?services["']?:/m.test(text)) ?? (files.length === 1 ? yamls[0] : undefined)
-}
-
-/** Each file is a node, unless another includes it, or it is a sentinel's or a node's own state. */
-function confNodes(files: readonly DeployFile[], findings: Findings): NodeSetup[] {
-  const confs = files.filter(({ path, text }) => (files.length === 1 || /\.conf$/i.test(path)) && !/^(vars currentEpoch|[ \t]*sentinel )/im.test(text))
-  const included = new Set<DeployFile | undefined>()
-  const find = (path: string): DeployFile | undefined => {
-    const file = nearestFile(files, path)
-    included.add(file)
-    return file
+function followWithinLimits(deployment: Deployment, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {
+  try {
+    return follow(new Docker(deployment), files, chosen)
+  } catch (error) {
+    if (!(error instanceof NotFollowed)) throw error
+    deployment.findings.add('unread-script', [], error.message)
+    return 'redis-conf'
   }
-  const nodes = confs.map((file) => {
-    const directives: Directives = new Map()
-    const isWhole = readDirectives(file, directives, find, findings)
-    return { file, node: { name: file.path, directives, isWhole, container: undefined, nodesFile: undefined } satisfies NodeSetup }
-  })
-  return nodes.filter(({ file, node }) => !included.has(file) && ['port', 'tls-port', 'cluster-enabled'].some((name) => node.directives.has(name))).map(({ node }) => ({ ...node, nodesFile: nodesFileOf(node) }))
 }
 
-/** A relative `dir` counts from where the server is started. That is unknown, but usually the file's folder or one place for all. */
-function nodesFileOf(node: NodeSetup): string {
-  const [dir, file] = [valueOf(node, 'dir') ?? '.', valueOf(node, 'cluster-config-file') ?? 'nodes.conf']
-  const path = posix.isAbsolute(file) ? file : posix.join(posix.isAbsolute(dir) ? '' : posix.dirname(node.name), dir, file)
-  const machine = machineOf(node)
-  return machine === '' || isLoopback(machine) ? path : `${machine}:${path}`
+/** A folder may hold several ways to start servers. The first of these is reviewed: Compose, Kubernetes, scripts, a Dockerfile, bare files. */
+function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {
+  const { deployment } = docker
+  const scripts = files.filter(isScript)
+  const creators = scripts.filter((script) => makesCluster(script) && !startsServers(script))
+  const composeFile = composeFileIn(chosen)
+  const manifests = chosen.filter((file) => isManifest(file) && !isHelmTemplate(file))
+  addMadeFiles(deployment, scripts)
+  if (composeFile !== undefined || manifests.some(({ text }) => ABOUT_SERVERS.test(text))) {
+    if (composeFile !== undefined) followCompose(docker, composeFile)
+    else followManifests(docker, manifests, files.filter((file) => isManifest(file) && !chosen.includes(file)))
+    // Beside one of several compose files, a script may be meant for another.
+    if (deployment.creations.length === 0 && deployment.servers.some(isClustered)) followScripts(docker, creators.filter((script) => isNear(script, composeFile)))
+    return composeFile === undefined ? 'kubernetes' : 'compose'
+  }
+  const dockerfiles = serverDockerfiles(deployment).filter(({ path }) => chosen.some((file) => file.path === shownPath(path)))
+  const isCopied = ({ path }: DeployFile): boolean => dockerfiles.some(({ text }) => text.includes(posix.basename(path)))
+  followUnits(docker, chosen)
+  followScripts(docker, chosen.filter((file) => isScript(file) && startsServers(file) && (!isCopied(file) || /docker[ \t]+run/.test(file.text))))
+  const dockerfile = deployment.servers.length === 0 ? dockerfiles.toSorted((a, b) => a.path.length - b.path.length)[0] : undefined
+  if (dockerfile !== undefined) docker.start(newService(shownPath(dockerfile.path), { build: { context: '.', dockerfile: dockerfile.path } }, posix.dirname(dockerfile.path)))
+  else if (deployment.servers.length === 0) followConfFiles(docker, confFilesIn(deployment, chosen))
+  if (deployment.servers.some(isClustered) || chosen.length === 1) followScripts(docker, chosen.filter((file) => creators.includes(file)))
+  return dockerfile === undefined ? 'redis-conf' : 'dockerfile'
 }
 
-function shapeOf(scripts: readonly string[], nodes: readonly NodeSetup[], findings: Findings): Review['shape'] {
-  const shape = scripts.map((script) => shapeByOwnScript(script) ?? shapeByRedisCli(script, nodes, findings)).find((found) => found !== undefined)
-  if (shape === undefined) findings.add('not-created', [])
-  else if (shape.primaries < 3) findings.add('few-primaries', [], String(shape.primaries))
-  return shape
+function isNear({ path }: DeployFile, composeFile: DeployFile | undefined): boolean {
+  return composeFile === undefined || openedPath(path).startsWith(`${posix.dirname(openedPath(composeFile.path))}/`)
 }
 
-function shapeByOwnScript(script: string): Review['shape'] {
-  const primaries = script.match(/^ +serve "/gm)?.length
-  return primaries === undefined ? undefined : { primaries, replicas: script.match(/^follow "/gm)?.length ?? 0 }
+function isCompose({ path, text }: DeployFile): boolean {
+  return /(^|\/)(docker-)?compose\.ya?ml$/i.test(path) || (!/\.(sh|conf)$/.test(path) && /^["']?services["']?:/m.test(text) && /\b(image|build|extends)["']?:/.test(text))
 }
 
-function shapeByRedisCli(script: string, nodes: readonly NodeSetup[], findings: Findings): Review['shape'] {
-  const line = /(?:--cluster|trib(?:\.rb)?) +create .*/.exec(script.replace(/\\\r?\n/g, ' '))?.[0]
-  if (line === undefined) return undefined
-  const words = shellWords(line)
-  const members = words.filter((word) => /^[\w.-]+:\d+$/.test(word))
-  for (const member of members) if (!nodes.some((node) => !node.isWhole || isAt(node, member))) findings.add('unknown-member', [], member)
-  // A script may compute the addresses.
-  const count = line.includes('$') || members.length === 0 ? nodes.length : members.length
-  const primaries = Math.floor(count / (1 + Number(/--(?:cluster-)?replicas +(\d+)/.exec(line)?.[1] ?? 0)))
-  return { primaries, replicas: count - primaries }
+/** Of those that are about servers, the one with the usual name that lies highest. A YAML file that is all there is counts too. */
+function composeFileIn(files: readonly DeployFile[]): DeployFile | undefined {
+  const rank = ({ path, text }: DeployFile): number => path.split('/').length * 1000 + path.length + (/(^|\/)(docker-)?compose\.ya?ml$/i.test(path) ? 0 : 500) + (NAMES_SERVER.test(text) ? 0 : ABOUT_SERVERS.test(text) ? 50_000 : 100_000) + (/override|devcontainer/.test(path) ? 200_000 : 0)
+  const best = files.filter(isCompose).toSorted((a, b) => rank(a) - rank(b))[0]
+  if (best !== undefined) return ABOUT_SERVERS.test(best.text) || !files.some((file) => isManifest(file) && ABOUT_SERVERS.test(file.text)) ? best : undefined
+  return files.length === 1 && /\.ya?ml$/i.test(files[0]!.path) && !isManifest(files[0]!) ? files[0] : undefined
 }
 
-function isAt(node: NodeSetup, member: string): boolean {
-  const { host = '', port = 0 } = parseAddress(member) ?? {}
-  const { container } = node
-  if (container === undefined) return port === portsOf(node).port
-  const hasFixedAddress = [...container.networks.values()].some((ip) => ip !== undefined)
-  const isInside = container.names.includes(host) || [...container.networks.values()].includes(host) || (!hasFixedAddress && /^[\d.]+$/.test(host))
-  return (isInside && port === portsOf(node).port) || container.published.some(({ hostPort }) => hostPort === port)
+/** The files that stand for a server each, with those that scripts would make. A file that is all there is counts whatever its name. */
+function confFilesIn({ opened }: Deployment, chosen: readonly DeployFile[]): DeployFile[] {
+  const [only] = chosen
+  if (chosen.length === 1 && !isScript(only!) && !DOCKERFILE.test(only!.path) && !/\.(ya?ml|service)$/i.test(only!.path)) return isTemplate({ ...only!, path: 'redis.conf' }) || !/^[ \t]*[a-z]/im.test(only!.text) ? [] : [only!]
+  const made = [...opened.files].filter(([, { madeBy }]) => chosen.some(({ path }) => path === madeBy)).map(([path, { text }]) => ({ path: shownPath(path), text }))
+  return [...chosen, ...made].filter((file) => isServerConf(file) && !isTemplate(file))
 }
 
-function shown(node: NodeSetup): ReviewedNode {
-  const { port, busPort, announcedPort } = portsOf(node)
-  const { container } = node
-  return { name: printable(node.name), port, busPort, announced: `${printable(announcedHost(node)) || '?'}:${announcedPort}`, published: container?.published.map(({ hostPort }) => hostPort).slice(0, 16), networks: [...(container?.networks.keys() ?? [])].map(printable) }
+/** Each file that is about servers and has not been followed is listed, so that nothing is passed over in silence. */
+function reportLeftovers(deployment: Deployment, files: readonly DeployFile[]): void {
+  const { used, findings } = deployment
+  const dockerfiles = serverDockerfiles(deployment).map(({ path }) => shownPath(path))
+  for (const file of files.filter(({ path }) => !used.has(path))) {
+    const isAboutServers = ABOUT_SERVERS.test(file.path + file.text)
+    if (isHelmTemplate(file) ? isAboutServers && /\.ya?ml$/.test(file.path) : isServerConf(file) && isTemplate(file) && deployment.servers.length === 0) findings.add('template', [file.path.replace(/\/templates\/.*/, '')])
+    else if (isServerConf(file)) findings.add('unused-file', [file.path])
+    else if (((isCompose(file) || isManifest(file)) && NAMES_SERVER.test(file.text)) || dockerfiles.includes(file.path) || ((isScript(file) || file.path.endsWith('.service')) && startsServers(file))) findings.add('other-deployment', [file.path])
+    else if (isScript(file) && makesCluster(file) && deployment.creations.length + deployment.roleCommands.length === 0) findings.add('other-deployment', [file.path])
+  }
+}
+
+/** Servers that one container, script or file starts are told apart by their ports. */
+function nameServers(servers: readonly Server[]): void {
+  for (const same of Map.groupBy(servers, ({ name }) => name).values()) {
+    const hasOwnPorts = new Set(same.map((server) => portsOf(server).port)).size === same.length
+    if (same.length > 1) for (const [at, server] of same.entries()) server.name += hasOwnPorts ? `:${portsOf(server).port || '?'}` : ` #${at + 1}`
+  }
+}
+
+function shapeOf(cluster: Review['shape'], nodes: readonly ReviewedNode[]): Review['shape'] {
+  const count = (wanted: ReviewedNode['role']): number => nodes.filter(({ role }) => role === wanted).length
+  if (cluster === undefined && (count('primary') === 0 || count('unknown') > 0)) return undefined
+  return { primaries: (cluster?.primaries ?? 0) + count('primary'), replicas: (cluster?.replicas ?? 0) + count('replica'), ...(count('sentinel') === 0 ? {} : { sentinels: count('sentinel') }) }
+}
+
+function shown(deployment: Deployment, server: Server, role: ReviewedNode['role']): ReviewedNode {
+  const { port, busPort, announcedPort } = portsOf(server)
+  const { kind, published, networks, ip } = server.place
+  const [host, ownPort] = ['ip', 'port'].map((part) => sentinelOption(server, `announce-${part}`)?.[0] ?? valueOf(server, `replica-announce-${part}`))
+  const announced = role === 'cluster' ? `${announcedHost(deployment, server) || '?'}:${announcedPort || '?'}` : `${host ?? ip}:${ownPort ?? (port || '?')}`
+  const isAlone = deployment.servers.every((other) => other === server || other.place !== server.place)
+  const own = published.filter((each) => isAlone || each.port === port || each.port === busPort)
+  return {
+    name: printable(server.name), role, port: port || 0, busPort: (role === 'cluster' && busPort) || 0, announced: printable(announced),
+    published: kind === 'container' ? own.map(({ hostPort }) => hostPort).slice(0, 16) : undefined, networks: kind === 'container' ? [...networks.keys()].map(printable) : [],
+  }
 }

@@ -24,14 +24,16 @@ const SKIPPED: ReadonlySet<string> = new Set([
   // Redis before 7.0
   'gopher-enabled', 'list-max-ziplist-entries', 'list-max-ziplist-value', 'lua-replicate-commands',
   // Both Redis since 7.2 and Valkey
-  'aof-rewrite-cpulist', 'bgsave-cpulist', 'bio-cpulist', 'cluster-announce-human-nodename', 'cluster-slot-stats-enabled', 'hide-user-data-from-log',
+  'aof-rewrite-cpulist', 'bgsave-cpulist', 'bio-cpulist', 'cluster-announce-human-nodename', 'cluster-ping-interval', 'cluster-slot-stats-enabled',
+  'hide-user-data-from-log', 'lua-enable-deprecated-api',
   'locale-collate', 'max-new-connections-per-cycle', 'max-new-tls-connections-per-cycle', 'server-cpulist', 'set-max-listpack-entries',
   'set-max-listpack-value', 'tls-auth-clients-user',
   // Redis 8
   'aof-load-corrupt-tail-max-size', 'array-slice-size', 'array-sparse-kmax', 'array-sparse-kmin', 'cluster-compatibility-sample-ratio',
   'cluster-slot-migration-handoff-max-lag-bytes', 'cluster-slot-migration-write-pause-timeout', 'key-memory-histograms', 'lookahead',
   'replica-full-sync-buffer-limit', 'slowlog-entry-max-argc', 'slowlog-entry-max-string-len', 'stream-idmp-duration', 'stream-idmp-maxsize',
-  'vset-force-single-threaded-execution',
+  'vset-force-single-threaded-execution', 'cluster-slot-migration-max-archived-tasks', 'cluster-slot-migration-sync-buffer-drain-timeout',
+  'lazyexpire-nested-arbitrary-keys', 'repl-rdb-channel',
   // Valkey 8 and 9
   'active-defrag-cycle-us', 'availability-zone', 'cluster-announce-client-ipv4', 'cluster-announce-client-ipv6', 'cluster-announce-client-port',
   'cluster-announce-client-tls-port', 'cluster-blacklist-ttl', 'cluster-config-save-behavior', 'cluster-databases', 'cluster-manual-failover-timeout',

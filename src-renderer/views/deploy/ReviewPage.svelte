@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MOST_REVIEWED, REVIEWED_NAMES } from '../../../src-main/contract/review.ts'
+  import { isReviewed, MOST_REVIEWED } from '../../../src-main/contract/review.ts'
   import EmptyState from '../../components/EmptyState.svelte'
   import Failure from '../../components/Failure.svelte'
   import FileButton from '../../components/FileButton.svelte'
@@ -14,16 +14,18 @@
   /** As many tutorials have it: no bus ports, and no announced address. */
   const EXAMPLE = `services:\n${[1, 2, 3, 4, 5, 6].map((n) => `  redis-${n}:\n    image: redis:7.2\n    command: redis-server --cluster-enabled yes${n === 6 ? '' : ' --cluster-announce-ip 192.168.1.20'} --port 700${n}\n    ports: ['700${n}:700${n}']\n`).join('')}`
 
-  async function open(name: string, files: readonly File[]) {
+  const pathOf = (file: File) => file.webkitRelativePath.replace(/^[^/]*\//, '') || file.name
+
+  async function open(name: string, files: readonly File[], isFolder = false) {
     if (files.length > MOST_REVIEWED.files || files.reduce((sum, { size }) => sum + size, 0) > MOST_REVIEWED.chars) {
       review.shown = { name, result: { ok: false, code: 'REFUSED', message: text.tooLarge } }
       return
     }
-    await review.show(name, await Promise.all(files.map(async (file) => ({ path: file.webkitRelativePath.replace(/^[^/]*\//, '') || file.name, text: await readTextFile(file) }))))
+    await review.show(name, await Promise.all(files.map(async (file) => ({ path: pathOf(file), text: await readTextFile(file) }))), isFolder)
   }
 
   function openFolder(all: readonly File[]) {
-    void open(all[0]!.webkitRelativePath.split('/')[0]!, all.filter(({ webkitRelativePath: path }) => REVIEWED_NAMES.test(path) && !/\/(node_modules|\.git)\//.test(path)))
+    void open(all[0]!.webkitRelativePath.split('/')[0]!, all.filter((file) => isReviewed(pathOf(file))), true)
   }
 </script>
 

@@ -1,0 +1,94 @@
+import { isIP } from 'node:net'
+import { asciiLower } from '../../../engine/ascii.ts'
+import { type Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
+import type { ReviewedNode } from '../review-data.ts'
+import { isBefore } from '../settings/versions.ts'
+import { isUnknown } from '../unknown.ts'
+import { checkAnnounced } from './cluster.ts'
+import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
+import { isAddressOf, isOwnMachine, serverAt } from './reach.ts'
+
+type Roles = Map<Server, ReviewedNode['role']>
+
+/** One `sentinel monitor` line. */
+interface Watch {
+  readonly sentinel: Server
+  readonly group: string
+  readonly host: string
+  readonly quorum: number
+  readonly primary: Server | undefined
+}
+
+/** Checks primaries, their replicas and their sentinels. @returns the role of each server */
+export function checkReplication(deployment: Deployment): Roles {
+  const { servers, findings } = deployment
+  const primaryOf = new Map(servers.filter((server) => server.directives.has('replicaof') && !isClustered(server) && !server.isSentinel).map((replica) => [replica, checkReplica(deployment, replica)]))
+  const watches = servers.filter(({ isSentinel }) => isSentinel).flatMap((sentinel) => checkSentinel(deployment, sentinel))
+  for (const ofGroup of Map.groupBy(watches, ({ group }) => group).values()) checkGroup(deployment, ofGroup, primaryOf)
+  const followed = new Set([...primaryOf.values(), ...watches.map(({ primary }) => primary)])
+  const isOpen = followed.has(undefined) || servers.some(({ isWhole }) => !isWhole) || findings.has('unread-part', 'unknown-command', 'unknown-image')
+  const roleOf = (server: Server): ReviewedNode['role'] => {
+    if (server.isSentinel || isClustered(server)) return server.isSentinel ? 'sentinel' : 'cluster'
+    if (primaryOf.has(server)) return /⟦perhaps/.test(valueOf(server, 'replicaof') ?? '') ? 'unknown' : 'replica'
+    return followed.has(server) ? 'primary' : isOpen || isUnknown(valueOf(server, 'cluster-enabled') ?? '') ? 'unknown' : 'standalone'
+  }
+  const roles: Roles = new Map(servers.map((server) => [server, roleOf(server)]))
+  for (const [{ name }, role] of roles) if (role === 'standalone' && !findings.has('cluster-off')) findings.add('standalone', [name])
+  return roles
+}
+
+function checkReplica(deployment: Deployment, replica: Server): Server | undefined {
+  const address = replica.directives.get('replicaof')!.slice(0, 2).join(':')
+  const primary = serverAt(deployment, replica, address, 'unknown-primary')
+  if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
+  if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
+  return primary
+}
+
+function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {
+  const { findings } = deployment
+  const monitors = sentinel.sentinelLines.filter(([option, ...words]) => option === 'monitor' && words.length >= 4)
+  if (monitors.length === 0 && sentinel.isWhole && !findings.has('refused-setting')) findings.add('monitors-nothing', [sentinel.name])
+  checkOwnAddress(deployment, sentinel, sentinelOption(sentinel, 'announce-ip')?.[0], sentinelOption(sentinel, 'announce-port')?.[0])
+  return monitors.map(([, group = '', host = '', port = '', quorum = '']) => {
+    const resolves = isBefore(sentinel.version, 602) || !sentinel.isWhole || asciiLower(sentinelOption(sentinel, 'resolve-hostnames')?.[0] ?? 'no') !== 'no'
+    if (isIP(host) === 0 && !isUnknown(host) && !resolves) findings.add('sentinel-hostname', [sentinel.name], host)
+    const primary = serverAt(deployment, sentinel, `${host}:${port}`, 'unknown-primary')
+    if (primary?.isSentinel === true) findings.add('unknown-primary', [sentinel.name], `${host}:${port}`)
+    const isPublished = sentinel.place.published.some((each) => each.port === portsOf(sentinel).port)
+    if (isPublished && primary?.place.kind === 'container' && isAddressOf(primary.place, host)) findings.add('sentinel-inside-address', [sentinel.name], `${host}:${port}`)
+    return { sentinel, group, host, quorum: Number(quorum), primary: primary?.isSentinel === true ? undefined : primary }
+  })
+}
+
+/** Sentinels connect to the address that a replica or another sentinel announces. */
+function checkOwnAddress(deployment: Deployment, server: Server, ip: string | undefined, port: string | undefined): void {
+  const { place } = server
+  if (!ip && !Number(port)) return
+  if (ip && isOwnMachine(ip) && place.kind !== 'host' && deployment.servers.some((other) => other.place !== place)) deployment.findings.add('announces-loopback', [server.name], ip)
+  else checkAnnounced(deployment, server, `${ip || (place.kind === 'host' ? '127.0.0.1' : place.ip)}:${Number(port) || portsOf(server).port}`)
+}
+
+function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf: ReadonlyMap<Server, Server | undefined>): void {
+  const { findings } = deployment
+  const names = watches.map(({ sentinel }) => sentinel.name)
+  // A file that nothing starts may be copied to several machines.
+  const isCounted = watches.every(({ sentinel, group }) => sentinel.startedBy !== undefined && !isUnknown(group)) && deployment.servers.every(({ isWhole }) => isWhole)
+  const tooHigh = watches.find(({ quorum }) => quorum > watches.length)
+  if (tooHigh !== undefined && isCounted && !deployment.hasOutsiders) findings.add('quorum-too-high', names, `${tooHigh.quorum} > ${watches.length}`)
+  else if (watches.length < 3 && !isUnknown(watches[0]!.group)) findings.add('few-sentinels', names, watches.length)
+  for (const { sentinel, group, primary } of watches) {
+    const replicas = [...primaryOf].filter(([, followed]) => followed === primary && primary !== undefined).map(([replica]) => replica)
+    const login = { user: sentinelOption(sentinel, 'auth-user', group)?.[0], password: sentinelOption(sentinel, 'auth-pass', group)?.[0] }
+    // A sentinel goes on after a password that nobody asked for.
+    for (const server of primary === undefined || !sentinel.isWhole ? [] : [primary, ...replicas]) if (accepts(server, NO_LOGIN) !== true) checkLogin(deployment, sentinel.name, login, server, 'sentinel auth-pass')
+    const ownLogin = { user: sentinelOption(sentinel, 'sentinel-user')?.[0], password: sentinelOption(sentinel, 'sentinel-pass')?.[0] ?? valueOf(sentinel, 'requirepass') }
+    if (sentinel !== watches[0]!.sentinel && accepts(watches[0]!.sentinel, NO_LOGIN) === false) checkLogin(deployment, sentinel.name, ownLogin, watches[0]!.sentinel, 'sentinel sentinel-pass')
+    if (primary === undefined || primaryOf.has(primary)) continue
+    if (replicas.length === 0 && isCounted && ![...primaryOf.values()].includes(undefined) && !findings.has('unread-part')) findings.add('no-replica', [primary.name])
+    for (const replica of replicas) {
+      checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
+      if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import { isIP } from 'node:net'
+import { isLoopback } from '../../../explorer/address.ts'
+import { type Deployment, isClustered, isStandIn, listeningPorts, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
+import { shownPath } from '../opened-files.ts'
+import { isBefore } from '../settings/versions.ts'
+import { isUnknown } from '../unknown.ts'
+import { accepts, NO_LOGIN } from './logins.ts'
+import { boundHosts, isAddressOf, machineOf, splitAddress } from './reach.ts'
+
+/** Looks for what keeps any server from starting or from being reached, whatever its role. */
+export function checkServers(deployment: Deployment): void {
+  for (const server of deployment.servers) if (server.isWhole) checkListening(deployment, server)
+  for (const place of deployment.places) checkPublished(deployment, place)
+  checkPorts(deployment)
+  checkStateFiles(deployment)
+}
+
+function isOnlyOnLoopback(server: Server): boolean {
+  const bound = boundHosts(server)
+  return bound.length > 0 && bound.length === server.directives.get('bind')!.length && bound.every(isLoopback)
+}
+
+/** Whether the files send anybody to this server by an address other than loopback. */
+function isAskedFromOutside({ servers, creations }: Deployment, server: Server): boolean {
+  const { place } = server
+  if (place.kind !== 'host') return place.published.length + place.routes.length > 0 || servers.some((other) => other.place !== place) || servers.length === 1
+  const addresses = [...creations.flatMap(({ members }) => members), ...servers.flatMap((other) => [other.directives.get('replicaof')?.join(':'), ...other.sentinelLines.filter(([option]) => option === 'monitor').map((words) => `${words[2]}:${words[3]}`)])]
+  const hosts = addresses.map((address) => splitAddress(address ?? '')).filter(({ port }) => port === portsOf(server).port).map(({ host }) => host)
+  return [...hosts, valueOf(server, 'cluster-announce-ip') ?? '127.0.0.1'].some((host) => !isLoopback(host) && !isUnknown(host))
+}
+
+function checkListening(deployment: Deployment, server: Server): void {
+  const { findings } = deployment
+  const { name, place } = server
+  const isAsked = isAskedFromOutside(deployment, server)
+  if (isOnlyOnLoopback(server)) return isAsked ? findings.add('binds-loopback', [name], boundHosts(server).join(' ')) : undefined
+  const foreign = place.kind === 'host' ? [] : (server.directives.get('bind') ?? []).filter((host) => isIP(host) === 4 && host !== '0.0.0.0' && !isLoopback(host) && !isAddressOf(place, host))
+  for (const host of foreign) findings.add(isStandIn(place.ip) && /^(172|10)\./.test(host) ? 'elsewhere' : 'binds-foreign', [name], host)
+  if (accepts(server, NO_LOGIN) !== true) return
+  const mode = valueOf(server, 'protected-mode')?.replace(/^yes$/i, 'yes')
+  // Before Redis 7, a `bind` line turns protected mode off.
+  if (mode === 'yes' && !(server.directives.has('bind') && isBefore(server.version, 700))) return isAsked ? findings.add('protected-mode', [name]) : undefined
+  if (mode === undefined) return findings.add('unknown-value', [name], 'protected-mode')
+  const isExposed = place.kind === 'host' || place.published.some(({ hostIp }) => !isLoopback(hostIp)) || place.routes.some(({ isExposed: is }) => is)
+  const needsCertificate = valueOf(server, 'port') === '0' && valueOf(server, 'tls-auth-clients') !== 'no'
+  if (isExposed && !needsCertificate) findings.add('open-to-all', [name])
+}
+
+function checkPublished({ servers, findings }: Deployment, place: Place): void {
+  const here = servers.filter((server) => server.place === place)
+  const listening = here.flatMap(listeningPorts)
+  if (here.length === 0 || place.hasOthers || here.some(({ isWhole }) => !isWhole) || listening.some(Number.isNaN)) return
+  const spare = place.published.filter(({ port }) => !listening.includes(port))
+  const leadsToServer = here.some((server) => place.published.some(({ port }) => portsOf(server).clientPorts.includes(port)))
+  if (spare.length > 0 && !leadsToServer) findings.add('published-port-unused', [place.name], `${spare[0]!.port} ≠ ${listening[0]}`)
+  else for (const { port, isInRange } of spare) if (!isInRange) findings.add('spare-port', [place.name], port)
+}
+
+function checkPorts({ servers, places, findings, host: theHost }: Deployment): void {
+  const taken = [
+    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp, port: hostPort, name: place.name, isStarted: true }))),
+    ...servers.flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined }))),
+  ]
+  for (const same of Map.groupBy(taken.filter(({ port }) => port > 0), ({ place, port }) => `${place.name} ${port}`).values()) {
+    const clashing = same.filter((one) => same.some((other) => other.name !== one.name && (one.host === other.host || one.host === '' || other.host === '')))
+    const mayBeApart = clashing.every(({ isStarted, host }) => !isStarted && host === '') && (clashing.length > 2 || clashing.length === servers.length || servers.some((server) => !isClustered(server)))
+    if (clashing.length > 0) findings.add(mayBeApart ? 'which-machine' : 'same-port', clashing.map(({ name }) => name), same[0]!.port)
+  }
+  const fixed = places.flatMap((place) => [...place.networks].filter(([, ip]) => ip !== undefined && !isUnknown(ip)).map(([network, ip]) => ({ network, ip: ip!, name: place.name })))
+  for (const same of Map.groupBy(fixed, ({ network, ip }) => `${network} ${ip}`).values()) if (same.length > 1) findings.add('same-address', same.map(({ name }) => name), same[0]!.ip)
+}
+
+function checkStateFiles({ servers, findings }: Deployment): void {
+  const keeping = servers.filter(({ stateFile }) => stateFile !== undefined && !isUnknown(stateFile.path))
+  for (const ofStore of Map.groupBy(keeping, ({ stateFile }) => stateFile!.store).values()) {
+    // Files that nothing starts may be for several machines.
+    const machine = (server: Server): string => (server.startedBy !== undefined || isLoopback(machineOf(server)) ? '' : machineOf(server) || (findings.has('which-machine') ? server.name : ''))
+    for (const same of Map.groupBy(ofStore, (server) => `${machine(server)} ${server.stateFile!.path}`).values()) {
+      const { store, path } = same[0]!.stateFile!
+      if (same.length > 1) findings.add(same[0]!.isSentinel ? 'shared-sentinel-file' : 'same-nodes-file', same.map(({ name }) => name), store.name === '' || same[0]!.place === same[1]!.place ? shownPath(path) : store.name + path)
+    }
+  }
+}

@@ -1,0 +1,122 @@
+import { posix } from 'node:path'
+import type { Deployment, Place, Server } from './deployment.ts'
+import { type FileTree, isWithin } from './file-tree.ts'
+import { Findings } from './findings.ts'
+import type { Image } from './images.ts'
+import { OPENED, shownPath } from './opened-files.ts'
+import { reportAbsent } from './settings/read-settings.ts'
+import type { Call, Program, Status, System } from './shell/call.ts'
+import { Scope } from './shell/scope.ts'
+import { ScriptReader, topContext } from './shell/script-reader.ts'
+import { printUnknown } from './shell/text-tools.ts'
+import { isUnknown, unknown } from './unknown.ts'
+
+/** Programs that neither start a server nor change its settings. */
+const HARMLESS = /^(apk|apt|apt-get|yum|dnf|microdnf|brew|gem|pip3?|npm|chmod|chown|chgrp|umask|ulimit|sysctl|trap|kill|pkill|killall|pgrep|pidof|ps|date|id|whoami|uname|ls|stat|df|du|free|wc|sort|uniq|jq|base64|sha\d+sum|md5sum|od|xxd|openssl|uuidgen|nc|netcat|netstat|ss|lsof|ip|ifconfig|route|clear|tput|logger|sync|shopt|hash|getopts|useradd|adduser|groupadd|addgroup|usermod|rmdir|tail|paste|bc|nproc|diff|cmp|printenv|find|wait-for(-it|-port)?(\.sh)?)$/
+const BRINGS_FILES = /^(wget|curl|tar|unzip|git)$/
+
+/** The programs that a kind of machine has. */
+export type Programs = (name: string, machine: Machine) => Program | undefined
+
+export interface MachineSetup {
+  readonly name: string
+  readonly deployment: Deployment
+  readonly place: Place
+  readonly files: FileTree
+  /** undefined for the user's own machine. */
+  readonly image: Image | undefined
+  readonly hostname: string
+  readonly environment: ReadonlyMap<string, string>
+  /** Whether there may be variables that no file names. */
+  readonly hasOtherVariables: boolean
+  readonly folder: string
+  /** Whether somebody can type into it. */
+  readonly isInteractive: boolean
+  readonly programs: Programs
+}
+
+/** A container, or the user's machine while one script runs: what its commands would start. */
+export class Machine implements System {
+  readonly setup: MachineSetup
+  readonly files: FileTree
+  /** They count only if it turns out to be about Redis. */
+  readonly findings = new Findings()
+  readonly servers: Server[] = []
+  /** The ports of its own place that its commands ask. */
+  readonly askedPorts: number[] = []
+  /** Whether it starts a server or gives one its role. */
+  isInvolved = false
+  /** Whether something keeps it from ending after its last server has gone into the background. */
+  isHeld = false
+  /** Whether a server in the foreground keeps the script from going on. */
+  isBlocked = false
+
+  constructor(setup: MachineSetup) {
+    this.setup = setup
+    this.files = setup.files
+  }
+
+  /** Reads a command. @param caller the command that runs it, for one that is not the first */
+  follow(words: readonly string[], caller?: Call): Status {
+    const { environment, folder, hasOtherVariables, hostname } = this.setup
+    const scope = caller?.files === this.files ? caller.scope.copy() : new Scope(new Map([['HOSTNAME', hostname], ...environment]), folder, hasOtherVariables)
+    return new ScriptReader(this, scope, caller?.depth).start(words, caller ?? topContext(this))
+  }
+
+  program(name: string): Program | undefined {
+    return this.setup.programs(name, this)
+  }
+
+  readonly otherProgram: Program = (call) => {
+    const { program, args, scope } = call
+    const name = posix.basename(program)
+    if (name === 'tail' && args.some((arg) => /^(-[a-z]*f|--follow)/i.test(arg))) this.keepsRunning()
+    if (/^(apk|apt|apt-get|yum|dnf|openssl)$/.test(name) && args.some((arg) => /redis|valkey|^-(key)?out$/.test(arg))) this.files.doubt('/')
+    if (BRINGS_FILES.test(name) && args.some((arg) => !/^-|^https?:/.test(arg) || name === 'wget')) this.files.doubt('/')
+    if (HARMLESS.test(name) || BRINGS_FILES.test(name)) return printUnknown(call)
+    this.keepsRunning()
+    this.setup.place.hasOthers = true
+    const path = posix.resolve(scope.folder, program)
+    if (program.includes('/') && name.endsWith('.sh')) reportAbsent(path, { name: this.setup.name, files: this.files, findings: this.findings })
+    else if (isUnknown(program)) this.findings.addUnknown(this.setup.name, 'command', program)
+    else this.findings.add('unknown-command', [this.setup.name], name)
+    // It may have written anywhere, and most likely to the files that it was given.
+    this.files.doubt('/')
+    for (const arg of args) if (arg.endsWith('.conf') && this.files.has(posix.resolve(scope.folder, arg)) === true) this.files.write(posix.resolve(scope.folder, arg), unknown(name))
+    return printUnknown(call)
+  }
+
+  notFollowed(script: string, why: string): void {
+    this.findings.add('unread-script', [this.setup.name], `${shownPath(script)}: ${why}`)
+    this.files.doubt('/')
+    this.keepsRunning()
+  }
+
+  runsWithCrlf(script: string): void {
+    if (this.setup.image !== undefined) this.findings.add('crlf-script', [this.setup.name], script)
+  }
+
+  keepsRunning(): void {
+    this.isHeld = true
+  }
+
+  spend(steps: number): void {
+    this.setup.deployment.spend(steps)
+  }
+
+  /** Makes what was found here a part of the review. */
+  report(): void {
+    const { deployment, name, image } = this.setup
+    deployment.findings.addAll(this.findings)
+    for (const { file, asked, found } of this.files.reads) {
+      if (file.origin !== undefined) deployment.used.add(file.origin)
+      if (file.madeBy !== undefined && image !== undefined) deployment.findings.add('made-by-script', [name], file.madeBy)
+      if (asked !== found && image !== undefined && !isWithin(asked, OPENED)) deployment.findings.add('taken-from', [name], commonPart(shownPath(asked), shownPath(found)))
+    }
+  }
+}
+
+/** `/srv/app/conf → conf` for a file in these two folders, so that all files of one mount make one finding. */
+function commonPart(asked: string, found: string): string {
+  return found.includes('/') ? `${posix.dirname(asked)} → ${posix.dirname(found)}` : `${asked} → ${found}`
+}

@@ -1,0 +1,55 @@
+import { posix } from 'node:path'
+import type { DeployFile } from '../deploy-data.ts'
+import { isWithin, Store } from './file-tree.ts'
+
+/** Where the opened folder lies in the review's picture of the user's machine. */
+export const OPENED = '/opened'
+
+/** The user's machine: the opened files, and what its scripts would add. */
+export class OpenedFiles extends Store {
+  readonly #wouldBeOpened: ((path: string) => boolean) | undefined
+
+  /** @param wouldBeOpened for a whole folder: whether a file with this path would be among the files if it existed */
+  constructor(files: readonly DeployFile[], wouldBeOpened: ((path: string) => boolean) | undefined) {
+    super('', (path) => isWithin(path, OPENED) && wouldBeOpened?.(shownPath(path)) === true)
+    this.#wouldBeOpened = wouldBeOpened
+    this.addFolder(OPENED)
+    for (const { path, text } of files) this.put(openedPath(path), { text, origin: path })
+  }
+
+  /** Files name each other by paths of the machine that they were written for. Such a path stands for the opened file that ends most like it. */
+  override find(path: string): string | undefined {
+    if (this.files.has(path)) return path
+    if (isWithin(path, OPENED) && (this.#wouldBeOpened !== undefined || this.folders.size > 2)) return undefined
+    const parts = path.split('/')
+    const named = [...this.files.keys()].filter((each) => each.endsWith(`/${parts.at(-1)}`) && isWithin(each, OPENED))
+    for (let first = 1; first < parts.length; first++) {
+      const end = `/${parts.slice(first).join('/')}`
+      const found = named.filter((each) => each.endsWith(end))
+      if (found.length > 0) return found.find((each) => each === OPENED + end) ?? (found.length === 1 ? found[0] : undefined)
+    }
+    return undefined
+  }
+
+  /** For reading a script without keeping what it would change. */
+  copy(): OpenedFiles {
+    const copy = new OpenedFiles([], this.#wouldBeOpened)
+    for (const [path, file] of this.files) copy.files.set(path, file)
+    for (const folder of this.folders) copy.folders.add(folder)
+    return copy
+  }
+}
+
+export function openedPath(path: string): string {
+  return posix.join(OPENED, path)
+}
+
+/** A path of the user's machine that a file in `folder` names. */
+export function hostPath(folder: string, written: string): string {
+  return posix.resolve(folder, written.replaceAll('\\', '/').replace(/^([A-Za-z]:|~|⟦)/, '/$1'))
+}
+
+/** A path of the user's machine as the user knows it. */
+export function shownPath(path: string): string {
+  return isWithin(path, OPENED) ? posix.relative(OPENED, path) : path.replace(/^\/(?=[A-Za-z]:|~|⟦)/, '')
+}

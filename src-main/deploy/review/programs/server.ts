@@ -1,0 +1,73 @@
+import { posix } from 'node:path'
+import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, valueOf } from '../deployment.ts'
+import type { Machine } from '../machine.ts'
+import { readSettings, reportAbsent } from '../settings/read-settings.ts'
+import type { Call, Status } from '../shell/call.ts'
+import { printUnknown } from '../shell/text-tools.ts'
+import { isUnknown, NotFollowed } from '../unknown.ts'
+
+const FILE_SETTINGS = ['aclfile', 'tls-cert-file', 'tls-key-file', 'tls-ca-cert-file']
+
+/** `redis-server` and `redis-sentinel`. @param isStarted false if only its file is known, and not what starts it */
+export function startServer(machine: Machine, call: Call, isStarted = true): Status {
+  const { deployment, image, name, place } = machine.setup
+  if (/^(-v|--version|-h|--help)$/.test(call.args[0] ?? '')) return printUnknown(call)
+  if (deployment.servers.length >= MOST_SERVERS) throw new NotFollowed(`more than ${MOST_SERVERS} servers`)
+  const { files, findings } = machine
+  const isSentinel = call.program.endsWith('sentinel')
+  const { configFile, folder, ...settings } = readSettings({
+    name, args: call.args, isSentinel, input: call.input?.text ?? '', folder: call.scope.folder, files, findings, version: image?.version, hasModules: image?.hasModules ?? false, answers: deployment.parserAnswers,
+  })
+  machine.spend(20 + settings.directives.size / 2)
+  // The official images are built with protected mode off. Of other images it is not known.
+  if (!settings.directives.has('protected-mode')) settings.directives.set('protected-mode', [settings.isSentinel || image?.family === 'official' ? 'no' : image?.family === 'other' ? '' : 'yes'])
+  const statePath = settings.isSentinel ? configFile : isClustered(settings) && settings.isWhole ? posix.resolve(folder, valueOf(settings, 'cluster-config-file') ?? 'nodes.conf') : undefined
+  const state = statePath === undefined ? undefined : files.locate(statePath)
+  const server: Server = {
+    ...settings, place, version: image?.version, startedBy: isStarted ? name : undefined, isInContainer: image !== undefined, isCertain: call.isCertain,
+    name: image === undefined && configFile !== undefined ? (files.read(configFile)?.origin ?? name) : name,
+    stateFile: state && { store: state.store, path: state.path, isPersistent: state.mount?.isPersistent === true },
+  }
+  if (settings.isSentinel && (state === undefined || state.mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
+  if (image?.family === 'official') checkPaths(machine, server, folder)
+  machine.isInvolved = true
+  if (!isRepeat(machine, server)) add(machine, server, call)
+  return true
+}
+
+/** Only of the official images is it known which files and folders they have. */
+function checkPaths({ files, findings }: Machine, server: Server, folder: string): void {
+  const logFile = valueOf(server, 'logfile')
+  for (const path of [folder, ...(logFile === undefined ? [] : [posix.dirname(posix.resolve(folder, logFile))])]) {
+    if (!isUnknown(path) && !files.hasFolder(path) && files.locate(path).mount === undefined && files.has(`${path}/redis`) === false) findings.add('no-such-file', [server.name], `${path}/`)
+  }
+  for (const path of FILE_SETTINGS.map((name) => valueOf(server, name)).filter((each) => each !== undefined)) {
+    if (files.has(posix.resolve(folder, path)) === false) reportAbsent(posix.resolve(folder, path), { name: server.name, files, findings })
+  }
+}
+
+/** Whether this is the same server again: by another way through a script, or by another script, as one for restarts. */
+function isRepeat({ setup, findings }: Machine, server: Server): boolean {
+  const { port } = portsOf(server)
+  const isByOtherScript = (other: Server): boolean => !server.isInContainer && !other.isInContainer && other.startedBy !== server.startedBy
+  const earlier = setup.deployment.servers.find((other) => other.place === server.place && server.startedBy !== undefined && Object.is(portsOf(other).port, port)
+    && (isByOtherScript(other) || (other.startedBy === server.startedBy && !(other.isCertain && server.isCertain))))
+  if (earlier === undefined) return false
+  const differing = [...new Set([...earlier.directives.keys(), ...server.directives.keys()])].filter((name) => earlier.directives.get(name)?.join() !== server.directives.get(name)?.join())
+  if (differing.length === 0) return true
+  if (isByOtherScript(earlier)) findings.add('other-deployment', [setup.name])
+  else {
+    findings.add('unknown-value', [setup.name], differing.join(', '))
+    Object.assign(earlier, { isWhole: false })
+  }
+  return true
+}
+
+function add(machine: Machine, server: Server, call: Call): void {
+  const isForeground = !call.isBackground && !isOn(server, 'daemonize')
+  if (machine.isBlocked && call.isCertain) machine.findings.add('blocks-script', [machine.setup.name])
+  machine.isBlocked ||= isForeground && call.isCertain && server.isWhole && !isUnknown(valueOf(server, 'daemonize') ?? '')
+  machine.isHeld = isForeground || machine.isBlocked
+  machine.servers.push(server)
+  machine.setup.deployment.servers.push(server)
+}

@@ -1,0 +1,179 @@
+import { posix } from 'node:path'
+import { asciiLower, asciiTrim } from '../../../engine/ascii.ts'
+import { currentSentinelOption, readCommandLine, refusedSentinelLine } from '../../../engine/check-config.ts'
+import { splitInlineArguments } from '../../../engine/resp/inline.ts'
+import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
+import type { FileTree } from '../file-tree.ts'
+import type { Findings } from '../findings.ts'
+import { OpenedFiles, shownPath } from '../opened-files.ts'
+import { isUnknown, PERHAPS, unknown } from '../unknown.ts'
+import { type LineReader, NOT_KNOWN, refusalOf } from './check-line.ts'
+import { isBefore, versionText } from './versions.ts'
+
+const MOST_INCLUDES = 50
+const ALIASES: ReadonlyMap<string, string> = new Map([['slaveof', 'replicaof'], ['primaryauth', 'masterauth'], ['primaryuser', 'masteruser'], ['slave-announce-ip', 'replica-announce-ip'], ['slave-announce-port', 'replica-announce-port']])
+/** That these are unknown is as it should be. The checks of logins say if it matters. */
+const SECRET = /^(requirepass|masterauth|user|auth-pass|sentinel-pass|tls-(client-)?key-file-pass)$/
+
+export interface Settings {
+  /** By name. The last line wins, as in the server. */
+  readonly directives: Map<string, readonly string[]>
+  /** Each without the word `sentinel`. */
+  readonly sentinelLines: readonly (readonly string[])[]
+  /** The name and rules of each ACL user; undefined if the ACL file is not known. */
+  readonly users: readonly (readonly string[])[] | undefined
+  readonly isSentinel: boolean
+  /** False if a file or a line is missing. What the others don't say may be said there. */
+  readonly isWhole: boolean
+}
+
+/** How a server is started. */
+export interface Start extends LineReader {
+  /** For findings about its arguments. */
+  readonly name: string
+  readonly args: readonly string[]
+  readonly isSentinel: boolean
+  readonly input: string
+  readonly folder: string
+  readonly files: FileTree
+  readonly findings: Findings
+}
+
+interface Line {
+  readonly words: readonly string[]
+  /** The file or service, and the line in it. */
+  readonly source: string
+  readonly where: string
+  readonly isCertain: boolean
+}
+
+/** Reads a server's arguments and files as the server would, and reports each line that it would refuse. */
+export function readSettings(start: Start): Settings & { readonly configFile: string | undefined; readonly folder: string } {
+  const commandLine = readCommandLine(start.args.map(bytesFromText))
+  const configFile = commandLine.configFile === undefined ? undefined : posix.resolve(start.folder, textFromBytes(commandLine.configFile))
+  const reader = new FileReader(start)
+  if (configFile !== undefined) reader.file(configFile)
+  if (commandLine.isFromStdin) reader.text(start.input, start.name, true)
+  reader.text(textFromBytes(commandLine.lines), start.name, false)
+  const isSentinel = start.isSentinel || commandLine.isSentinel
+  const ofSentinel = reader.lines.filter(({ words }) => words[0] === 'sentinel' && words.length > 1)
+  const others = reader.lines.filter(({ words }) => words[0] !== 'sentinel')
+  const directives = checkedDirectives(others, start)
+  const sentinelLines = checkedSentinelLines(ofSentinel, { ...start, isSentinel }, reader.isWhole)
+  const aclFile = directives.get('aclfile')?.[0]
+  const users = aclFile ? usersIn(start.files.read(posix.resolve(reader.folder, aclFile))?.text) : others.filter(({ words }) => words[0] === 'user').map(({ words }) => words.slice(1))
+  return { directives, sentinelLines, users, isSentinel, isWhole: reader.isWhole, configFile, folder: reader.folder }
+}
+
+/** Says that a file is not there, or that it is not known. */
+export function reportAbsent(path: string, { name, files, findings }: Pick<Start, 'name' | 'files' | 'findings'>): void {
+  const { store, path: stored, mount } = files.locate(path)
+  const isOfUser = store instanceof OpenedFiles
+  if (isUnknown(path)) findings.addUnknown(name, shownPath(path), path)
+  else if (files.has(path) === undefined) findings.add('missing-file', [name], isOfUser ? shownPath(stored) : path)
+  else findings.add(isOfUser && mount?.target === path ? 'missing-mount' : 'no-such-file', [name], isOfUser ? shownPath(stored) : path)
+}
+
+class FileReader {
+  readonly lines: Line[] = []
+  isWhole = true
+  folder: string
+  readonly #start: Start
+  #fileCount = 0
+
+  constructor(start: Start) {
+    this.#start = start
+    this.folder = start.folder
+  }
+
+  file(path: string): void {
+    const file = this.#start.files.read(path)
+    if (++this.#fileCount > MOST_INCLUDES) this.#start.findings.add('unread-part', [this.#start.name], 'include')
+    else if (file === undefined) reportAbsent(path, this.#start)
+    else return this.text(file.text, file.origin ?? shownPath(path), true)
+    this.isWhole = false
+  }
+
+  text(text: string, source: string, hasLineNumbers: boolean): void {
+    for (const [at, raw] of text.split(/\r\n|\r|\n/).entries()) {
+      const line = asciiTrim(raw.replaceAll(PERHAPS, ''))
+      if (line === '' || line.startsWith('#')) continue
+      const [first, ...words] = splitInlineArguments(bytesFromText(line))?.map(textFromBytes) ?? []
+      const where = hasLineNumbers ? `line ${at + 1}` : ''
+      if (first === undefined) this.#start.findings.add('unreadable', [source], `${where || 'arguments'}: unbalanced quotes`)
+      else if (/[\u00a0\u3000]/.test(first + (words[0]?.[0] ?? ''))) this.#start.findings.add('odd-blank', [source], at + 1)
+      else this.#line({ words: [isUnknown(first) ? first : asciiLower(first), ...words], source, where, isCertain: !raw.includes(PERHAPS) })
+    }
+  }
+
+  #line(line: Line): void {
+    const [name = '', value = ''] = line.words
+    if (isUnknown(name)) {
+      this.#start.findings.addUnknown(this.#start.name, line.source === this.#start.name ? 'arguments' : line.source, name)
+      this.isWhole = false
+    } else if (name === 'include' && line.words.length === 2) {
+      const path = posix.resolve(this.folder, value)
+      const paths = /[*?[]/.test(value) ? this.#start.files.glob(path) : [path]
+      for (const each of paths.length === 0 && this.#start.files.has(path) === undefined ? [path] : paths) this.file(each)
+    } else {
+      if (name === 'dir') this.folder = posix.resolve(this.folder, value)
+      this.lines.push(line)
+    }
+  }
+}
+
+function placeOf({ where, words }: Line, wordCount = 1): string {
+  const name = words.slice(0, wordCount).join(' ').slice(0, 60)
+  return where === '' ? `--${name}` : `${where}, ${name}`
+}
+
+/** The words of a line as the checks take them: unknown, if the line may not be there. */
+function valuesOf(line: Line, name: string, { name: server, findings }: Start, from: number): string[] {
+  const values = line.words.slice(from).map((word) => (line.isCertain ? word : unknown(`perhaps ${word}`)))
+  if (values.some(isUnknown) && !SECRET.test(name)) findings.addUnknown(server, name, line.words.join(' '))
+  return values
+}
+
+function checkedDirectives(lines: readonly Line[], start: Start): Settings['directives'] {
+  const directives = new Map<string, readonly string[]>()
+  const reader = { ...start, hasModules: start.hasModules || lines.some(({ words }) => words[0] === 'loadmodule') }
+  for (const line of lines) {
+    const [written = '', ...words] = line.words
+    const name = ALIASES.get(written) ?? written
+    const refusal = refusalOf(written, words, reader)
+    if (refusal === NOT_KNOWN) start.findings.add('unknown-setting', [line.source], written)
+    else if (refusal !== undefined) start.findings.add('refused-setting', [line.source], `${placeOf(line)}: ${refusal}`)
+    // The words before a comment say what was meant, which keeps one mistake from looking like several.
+    const end = refusal === undefined ? -1 : line.words.findIndex((word) => word.startsWith('#'))
+    const values = valuesOf(end === -1 ? line : { ...line, words: line.words.slice(0, end) }, name, start, 1)
+    directives.set(name, /^(bind|replicaof)$/.test(name) ? values.flatMap((value) => value.split(' ')) : values)
+  }
+  if (/^no one$/i.test(directives.get('replicaof')?.join(' ') ?? '')) directives.delete('replicaof')
+  return directives
+}
+
+function checkedSentinelLines(lines: readonly Line[], start: Start, isWhole: boolean): string[][] {
+  const { findings, version } = start
+  const refuse = (line: Line, reason: string): void => findings.add('refused-setting', [line.source], `${placeOf(line, 2)}: ${line.words.some((word) => word.startsWith('#')) ? 'a comment must have a line of its own' : reason.replace(/\.$/, '')}`)
+  if (!start.isSentinel) {
+    if (lines.length > 0) refuse(lines[0]!, 'this is a setting of Sentinel, and the server is started without --sentinel')
+    return []
+  }
+  const optionOf = (line: Line): string => currentSentinelOption(asciiLower(line.words[1]!))
+  for (const line of lines) {
+    const since = /^((resolve|announce)-hostnames|sentinel-(user|pass))$/.test(optionOf(line)) ? 602 : optionOf(line) === 'master-reboot-down-after-period' ? 700 : 0
+    if (isBefore(version, since)) refuse(line, `${versionText(version!)} has no such setting`)
+  }
+  // Whether names may be resolved depends on the version, and is checked with the addresses. An unknown value is given one that passes everywhere.
+  const resolves = { words: ['resolve-hostnames', 'yes'], line: undefined }
+  const known = lines.filter((line) => !line.words.some(isUnknown) || optionOf(line) === 'monitor').map((line) => ({ line, words: [optionOf(line), ...line.words.slice(2).map((word) => (isUnknown(word) ? '1' : bytesFromText(word)))] }))
+  const refused = refusedSentinelLine([...known, resolves])
+  const isSure = isWhole && lines.every((line) => line.isCertain && !isUnknown(line.words[2] ?? ''))
+  if (refused?.line.line !== undefined && (isSure || !/No such master|Duplicate/i.test(refused.reason))) refuse(refused.line.line, refused.reason)
+  return lines.map((line) => [optionOf(line), ...valuesOf(line, optionOf(line), start, 2)])
+}
+
+function usersIn(aclText: string | undefined): string[][] | undefined {
+  const lines = aclText?.split(/\r\n|\r|\n/).map((line) => asciiTrim(line).split(/[ \t]+/))
+  return lines?.some(([first]) => isUnknown(first!)) === false ? lines.filter(([first]) => first === 'user').map((words) => words.slice(1)) : undefined
+}

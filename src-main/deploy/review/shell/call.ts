@@ -1,0 +1,74 @@
+import type { FileTree } from '../file-tree.ts'
+import type { Scope } from './scope.ts'
+
+/** Whether a command succeeds; undefined if reading can't tell. */
+export type Status = boolean | undefined
+
+export interface Stream {
+  text: string
+}
+
+/** What a command is run with, apart from its words. */
+export interface Context {
+  /** undefined if nothing is piped in. */
+  readonly input: Stream | undefined
+  readonly output: Stream
+  /** False under a condition that reading can't decide. */
+  readonly isCertain: boolean
+  /** The same for the conditions that were met since `output` was opened. */
+  readonly isOutputCertain: boolean
+  readonly isBackground: boolean
+  /** Where the first command began, which for `docker exec` is not where this one runs. */
+  readonly startedIn: System
+}
+
+export interface Call extends Context {
+  /** The first word as it was written. */
+  readonly program: string
+  readonly args: readonly string[]
+  readonly scope: Scope
+  readonly files: FileTree
+  /** How deeply it is nested in other commands. */
+  readonly depth: number
+}
+
+export type Program = (call: Call) => Status
+
+/** The container or machine on which a script would run. */
+export interface System {
+  readonly files: FileTree
+  /** What stands for a program, if the review knows it. */
+  program(name: string): Program | undefined
+  /** For every other program. */
+  readonly otherProgram: Program
+  /** A script can't be followed to its end. */
+  notFollowed(script: string, why: string): void
+  /** A script is run whose first line ends in CR, with which Linux finds no interpreter. */
+  runsWithCrlf(script: string): void
+  /** The script doesn't end by itself. */
+  keepsRunning(): void
+  /** Counts one command against the limit of the whole review. @throws NotFollowed */
+  spend(steps: number): void
+}
+
+export function not(status: Status): Status {
+  return status === undefined ? undefined : !status
+}
+
+/** Options and operands of a tool. @param withValue the letters of the options that take a value */
+export function optionsOf(args: readonly string[], withValue = ''): { readonly options: Map<string, string[]>; readonly operands: string[] } {
+  const options = new Map<string, string[]>()
+  const operands: string[] = []
+  const rest = args.toReversed()
+  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
+    if (!/^-./.test(arg)) operands.push(arg)
+    else if (arg.startsWith('--')) options.set(arg, [])
+    else {
+      for (const [at, letter] of [...arg.slice(1)].entries()) {
+        options.set(letter, withValue.includes(letter) ? [...(options.get(letter) ?? []), arg.slice(at + 2) || (rest.pop() ?? '')] : [])
+        if (withValue.includes(letter)) break
+      }
+    }
+  }
+  return { options, operands }
+}

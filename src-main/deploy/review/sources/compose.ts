@@ -1,0 +1,106 @@
+import { BlockList, isIP } from 'node:net'
+import { posix } from 'node:path'
+import type { DeployFile } from '../../deploy-data.ts'
+import type { Deployment } from '../deployment.ts'
+import { hostPath, openedPath, shownPath } from '../opened-files.ts'
+import { unsetVariable } from '../unknown.ts'
+import { at, type Fields, fieldsOf, listOf, merged, textOf, variablesOf, withVariables } from './compose-values.ts'
+import { type Docker, newService, type Service } from './services.ts'
+import { documentsOf } from './yaml-file.ts'
+
+const MOST_EXTENDS = 8
+const MOST_COPIES = 100
+/** Keys that change what a service runs or reaches in ways that are not followed. */
+const UNREAD_KEYS = ['volumes_from', 'external_links', 'post_start', 'provider']
+
+/** Follows the services of a compose file, with its override file and its `.env`. */
+export function followCompose(docker: Docker, file: DeployFile): void {
+  const { deployment } = docker
+  const path = openedPath(file.path)
+  const folder = posix.dirname(path)
+  const compose = withOverride(deployment, path)
+  const variables = new Map([['PWD', folder], ...variablesOf(deployment.opened.files.get(posix.join(folder, '.env'))?.text ?? '')])
+  const networks = fieldsOf(withVariables(compose['networks'], variables, unsetVariable))
+  if (compose['include'] !== undefined) deployment.findings.add('unread-part', [file.path], 'include')
+  deployment.hasOutsiders = compose['include'] !== undefined || Object.values(networks).some((network) => Boolean(at(network, 'external')))
+  // The first form of the file has its services at the top.
+  const written = Object.entries(fieldsOf(compose['services'] ?? compose)).filter(([, fields]) => fieldsOf(fields) === fields)
+  const services = written.flatMap(([name, fields]) => copiesOf(serviceOf(deployment, { name, file, compose, variables }, fieldsOf(fields))))
+  const isSharing = ({ fields }: Service): number => Number(textOf(fields['network_mode']).includes(':'))
+  for (const service of services.toSorted((a, b) => isSharing(a) - isSharing(b))) {
+    const place = docker.place(service)
+    if (place.name === service.name) place.names.push(textOf(service.fields['x-service']))
+    checkSubnets(service, networks)
+  }
+  for (const [name = '', alias] of services.flatMap(({ fields }) => listOf(fields['links']).map((link) => textOf(link).split(':')))) {
+    if (alias !== undefined) for (const place of deployment.places) if (place.names.includes(name)) place.names.push(alias)
+  }
+  const isWaitedFor = ({ name }: Service): number => Number(services.some(({ fields }) => at(fieldsOf(fields['depends_on'])[name], 'condition') === 'service_completed_successfully'))
+  for (const service of services.toSorted((a, b) => isWaitedFor(b) - isWaitedFor(a))) docker.start(service, services)
+}
+
+function composeAt(deployment: Deployment, path: string): Fields | undefined {
+  const text = deployment.opened.files.get(path)?.text
+  if (text === undefined) return undefined
+  deployment.used.add(shownPath(path))
+  return fieldsOf(documentsOf({ path: shownPath(path), text }, deployment.findings)?.reduce((all, document) => merged(all, document), {}))
+}
+
+function withOverride(deployment: Deployment, path: string): Fields {
+  const overrides = /\/(docker-)?compose\.ya?ml$/.test(path) ? ['yaml', 'yml'].map((ending) => composeAt(deployment, path.replace(/ya?ml$/, `override.${ending}`))) : []
+  return fieldsOf(merged(composeAt(deployment, path), overrides.find((each) => each !== undefined) ?? {}))
+}
+
+interface Source {
+  readonly name: string
+  readonly file: DeployFile
+  readonly compose: Fields
+  readonly variables: ReadonlyMap<string, string>
+}
+
+function serviceOf(deployment: Deployment, { name, file, compose, variables }: Source, written: Fields): Service {
+  const service = newService(name, {}, posix.dirname(openedPath(file.path)), variables)
+  let fields = written
+  for (let [from, depth] = [compose, 0]; fields['extends'] !== undefined; depth++) {
+    const { extends: parent, ...own } = fields
+    const path = textOf(at(parent, 'file'))
+    from = path === '' ? from : (composeAt(deployment, hostPath(service.folder, path)) ?? {})
+    const base = depth < MOST_EXTENDS ? fieldsOf(from['services'] ?? from)[textOf(parent) || textOf(at(parent, 'service'))] : undefined
+    // The paths of a file in another folder would count from there.
+    if (base === undefined || posix.dirname(posix.normalize(path)) !== '.') deployment.findings.add('unread-part', [name], 'extends')
+    fields = fieldsOf(merged(base ?? {}, own))
+  }
+  for (const key of UNREAD_KEYS) if (fields[key] !== undefined) service.findings.add('unread-part', [name], key)
+  const unset = (variable: string): string => (service.findings.add('unset-variable', [file.path], variable), unsetVariable(variable))
+  const volumes = [...listOf(fields['volumes']), ...sharedFiles(deployment, compose, fields, 'configs', '/'), ...sharedFiles(deployment, compose, fields, 'secrets', '/run/secrets')]
+  return { ...service, fields: fieldsOf(withVariables({ ...fields, volumes, 'x-service': name }, variables, unset)) }
+}
+
+/** `configs` and `secrets` as the mounts that they are. A secret's file is often kept apart, so one that is not there is only unknown. */
+function sharedFiles({ opened }: Deployment, compose: Fields, fields: Fields, key: 'configs' | 'secrets', folder: string): Fields[] {
+  return listOf(fields[key]).map((entry) => {
+    const name = textOf(entry) || textOf(at(entry, 'source'))
+    const [file, content] = ['file', 'content'].map((part) => textOf(at(fieldsOf(compose[key])[name], part)))
+    const isRead = key === 'configs' && file !== ''
+    if (content) opened.put(`/${key}/⟦${name}⟧`, { text: content.replaceAll('$$', '$').replace(/\$\{(\w+)[^}]*\}/g, (_, variable: string) => unsetVariable(variable)) })
+    return { source: isRead ? `./${file}`.replace(/^\.\/\//, '/') : `/${key}/⟦${name}⟧`, target: posix.resolve(folder, textOf(at(entry, 'target')) || name), read_only: !content }
+  })
+}
+
+/** One service for each container of `deploy.replicas` or `scale`. */
+function copiesOf(service: Service): Service[] {
+  const count = Number(at(service.fields, 'deploy.replicas') ?? service.fields['scale'] ?? 1)
+  if (!(count <= MOST_COPIES)) service.findings.add('unread-part', [service.name], 'deploy.replicas')
+  return count > 1 && count <= MOST_COPIES ? Array.from({ length: count }, (_, index) => ({ ...service, name: `${service.name}-${index + 1}` })) : [service]
+}
+
+function checkSubnets({ name, fields, findings }: Service, networks: Fields): void {
+  for (const [network, how] of Object.entries(fieldsOf(fields['networks']))) {
+    const ip = textOf(at(how, 'ipv4_address'))
+    const subnets = listOf(at(networks[network], 'ipam.config')).map((config) => textOf(at(config, 'subnet')).split('/')).filter(([first]) => !first!.includes(':'))
+    if (isIP(ip) !== 4 || at(networks[network], 'external') || subnets.some(([first, bits]) => isIP(first!) !== 4 || !(Number(bits) <= 32))) continue
+    const allowed = new BlockList()
+    for (const [first, bits] of subnets) allowed.addSubnet(first!, Number(bits))
+    if (!allowed.check(ip)) findings.add('outside-subnet', [name], ip)
+  }
+}

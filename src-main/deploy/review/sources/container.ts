@@ -1,0 +1,74 @@
+import type { Deployment, Place } from '../deployment.ts'
+import { listeningPorts } from '../deployment.ts'
+import { FileTree, type Mount } from '../file-tree.ts'
+import type { Findings } from '../findings.ts'
+import { type Image, isServerImage, soundsLikeServer } from '../images.ts'
+import { Machine } from '../machine.ts'
+import { serverPrograms } from '../programs/programs.ts'
+import { isUnknown } from '../unknown.ts'
+
+/** A container as a compose file, `docker run` or a pod describes it. */
+export interface Container {
+  readonly name: string
+  readonly image: Image
+  readonly place: Place
+  readonly hostname: string
+  /** The entrypoint and its arguments. */
+  readonly words: readonly string[]
+  readonly environment: ReadonlyMap<string, string>
+  readonly hasOtherVariables: boolean
+  readonly folder: string | undefined
+  readonly mounts: readonly Mount[]
+  readonly isInteractive: boolean
+  /** Commands that ask whether it is well. */
+  readonly probes: readonly (readonly string[])[]
+  /** What was found in its description and its Dockerfile. It counts if the container is about Redis. */
+  readonly findings: Findings
+  /** Whether more than its name says that it runs a server or makes a cluster. */
+  readonly isSuspect: boolean
+}
+
+const USUAL_PORTS = [6379, 26379]
+
+/** Words in a script or Dockerfile that show that it starts a server or makes a cluster. */
+export const STARTS_SERVER = /(redis|valkey|redis-stack)-(server|sentinel)(?![-\w.])|docker[ \t]+run(?:.*\\\r?\n)*.*(redis|valkey)/
+export const MAKES_CLUSTER = /--cluster[ \t\\\r\n]+create|trib(\.rb)?[ \t\\\r\n]+create|cluster[ \t]+addslots/i
+
+/** Follows what a container would run. Each ends up as reviewed, as not judged, or among the others. */
+export function followContainer(deployment: Deployment, container: Container): Machine {
+  const { name, image, place, words } = container
+  const machine = machineOf(deployment, container)
+  const hadOthers = place.hasOthers
+  if (words.length > 0) machine.follow(words)
+  const isUnseen = image.family === 'other' && words.length === 0
+  const seemsServer = container.isSuspect || soundsLikeServer(image.name.replace(/^.*\/(?=.*\/)/, '')) || (isUnseen && (isUnknown(image.name) || soundsLikeServer(name) || place.published.some(({ port }) => USUAL_PORTS.includes(port) && !/proxy/.test(image.name))))
+  if (!machine.isInvolved && !seemsServer && !isServerImage(image)) {
+    place.hasOthers = place.kind !== 'host' || hadOthers
+    deployment.others.add(name)
+    return machine
+  }
+  if (isUnseen) machine.findings.add('unknown-image', [name], image.name)
+  if (!machine.isInvolved) place.hasOthers ||= machine.findings.all.length > 0
+  if (!machine.isInvolved && machine.findings.all.length === 0) {
+    if (container.isSuspect && container.findings.all.length === 0) machine.findings.add('no-server-found', [name])
+    else deployment.others.add(name)
+  }
+  if (machine.servers.length > 0 && !machine.isHeld && machine.servers.every(({ isWhole }) => isWhole)) machine.findings.add('container-ends', [name])
+  checkProbes(deployment, container, machine)
+  machine.findings.addAll(container.findings)
+  machine.report()
+  return machine
+}
+
+function machineOf(deployment: Deployment, container: Container): Machine {
+  const { image, mounts, environment, folder } = container
+  return new Machine({ ...container, deployment, files: new FileTree(image.files, mounts), environment: new Map([...image.environment, ...environment]), folder: folder ?? image.folder, programs: serverPrograms })
+}
+
+function checkProbes(deployment: Deployment, container: Container, { servers, findings }: Machine): void {
+  const listening = servers.flatMap(listeningPorts)
+  if (servers.length === 0 || listening.some(Number.isNaN) || container.place.hasOthers || container.place.kind === 'host') return
+  const prober = machineOf(deployment.scratch(), { ...container, place: { ...container.place } })
+  for (const probe of container.probes) prober.follow(probe)
+  for (const port of prober.askedPorts) if (!listening.includes(port) && !Number.isNaN(port)) findings.add('probe-port', [container.name], port)
+}

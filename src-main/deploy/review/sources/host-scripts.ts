@@ -1,0 +1,103 @@
+import { posix } from 'node:path'
+import type { DeployFile } from '../../deploy-data.ts'
+import type { Deployment } from '../deployment.ts'
+import { FileTree, isWithin } from '../file-tree.ts'
+import { Machine } from '../machine.ts'
+import { OPENED, openedPath, shownPath } from '../opened-files.ts'
+import { unknown } from '../unknown.ts'
+import { MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
+import { hostPrograms } from './docker-commands.ts'
+import { Docker } from './services.ts'
+
+/* Scripts, Makefiles and systemd units: what the user runs on the machine itself. */
+
+const MAKEFILE = /(^|\/)(GNU)?makefile$/i
+
+export function isScript({ path, text }: DeployFile): boolean {
+  return /\.(ba)?sh$/i.test(path) || MAKEFILE.test(path) || /^#!.*\b(ba)?sh\b/.test(text)
+}
+
+/** Its commands, without comments and messages. */
+function commandsOf({ text }: DeployFile): string {
+  return text.replace(/^[ \t]*(#.*|@?(echo|printf) [^|>\n]*)$/gm, '')
+}
+
+export function startsServers(file: DeployFile): boolean {
+  return STARTS_SERVER.test(commandsOf(file).replace(/^.*\b(which|command -v|pgrep|pkill|killall|grep|install|cp|ln|systemctl|service) .*$/gm, ''))
+}
+
+export function makesCluster(file: DeployFile): boolean {
+  return MAKES_CLUSTER.test(commandsOf(file))
+}
+
+export function hostMachine(docker: Docker, name: string, folder: string, environment: ReadonlyMap<string, string> = new Map()): Machine {
+  const { deployment } = docker
+  return new Machine({
+    name, deployment, folder, environment, place: deployment.host, files: new FileTree(deployment.opened), image: undefined, hostname: unknown('hostname'), hasOtherVariables: true, isInteractive: true, programs: hostPrograms(docker),
+  })
+}
+
+/** The recipes of a Makefile that start, create or write something, each as a script. */
+function recipesOf(text: string): string[] {
+  const asShell = (make: string): string => make.replace(/\$\$|\$\(shell |\$\((\w+)\)/g, (sign, name?: string) => (sign === '$$' ? '$' : name === undefined ? '$(' : `\${${name}}`))
+  const joined = text.replace(/\r\n?/g, '\n').replace(/\\\n\t?/g, ' ')
+  const variables = [...joined.matchAll(/^(?:export )?(\w+)[ \t]*[:?]?=[ \t]*([^#"\n]*)/gm)].map(([, name, value]) => `${name}="${asShell(value!).replace(/ +$/, '')}"\n`).join('')
+  const recipes = [...joined.matchAll(/(?:^\t.*\n?)+/gm)].map(([recipe]) => asShell(recipe).replace(/^\t[@-]*(.*)$/gm, '(:; $1\n)'))
+  return recipes.filter((recipe) => STARTS_SERVER.test(recipe) || MAKES_CLUSTER.test(recipe) || />.*\.conf/.test(recipe)).map((recipe) => `CURDIR=$PWD\n${variables}${recipe}`)
+}
+
+function follow(docker: Docker, file: DeployFile): Machine {
+  const path = openedPath(file.path)
+  const machine = hostMachine(docker, file.path, posix.dirname(path))
+  const hadOthers = docker.deployment.host.hasOthers
+  for (const words of MAKEFILE.test(path) ? recipesOf(file.text).map((recipe) => ['sh', '-c', recipe]) : [['sh', path, unknown('arguments')]]) {
+    machine.isBlocked = false
+    machine.follow(words)
+  }
+  if (!startsServers(file)) docker.deployment.host.hasOthers = hadOthers
+  return machine
+}
+
+/** Adds the configuration files that scripts would write, and that are not there yet. */
+export function addMadeFiles(deployment: Deployment, scripts: readonly DeployFile[]): void {
+  for (const script of scripts.filter(({ text }) => /\.conf|\.acl/.test(text) && />|\b(cp|sed|tee) /.test(text))) {
+    const scratch = deployment.scratch(deployment.opened.copy())
+    const machine = follow(new Docker(scratch), script)
+    const made = [...scratch.opened.files].filter(([path]) => /\.(conf|acl)$/.test(path) && isWithin(path, OPENED) && !deployment.opened.files.has(path))
+    // A script that starts the servers itself makes its files when it is followed.
+    if (scratch.servers.length === 0) for (const [path, { text }] of made) deployment.opened.put(path, { text, origin: shownPath(path), madeBy: script.path })
+    const templates = machine.files.reads.map(({ file }) => ({ path: file.origin ?? '', text: file.text })).filter((file) => !isScript(file) && deployment.opened.files.has(openedPath(file.path)))
+    if (made.length > 0) for (const { path } of templates) deployment.used.add(path)
+  }
+}
+
+/** Follows the scripts that no container and no other script runs. One in which nothing is found is not judged. */
+export function followScripts(docker: Docker, scripts: readonly DeployFile[]): void {
+  const { deployment } = docker
+  const isCalled = ({ path }: DeployFile): number => Number(scripts.some((other) => other.path !== path && commandsOf(other).includes(posix.basename(path))))
+  for (const script of scripts.toSorted((a, b) => isCalled(a) - isCalled(b) || Number(startsServers(b)) - Number(startsServers(a)))) {
+    if (deployment.used.has(script.path)) continue
+    const machine = follow(docker, script)
+    if (!machine.isInvolved && !startsServers(script) && !makesCluster(script)) continue
+    if (!machine.isInvolved && machine.findings.all.length === 0) machine.findings.add('no-server-found', [script.path])
+    deployment.used.add(script.path)
+    machine.report()
+  }
+}
+
+/** Follows the services of systemd. The instances of a template are those that any of the files names. */
+export function followUnits(docker: Docker, files: readonly DeployFile[]): void {
+  for (const unit of files.filter(({ path }) => path.endsWith('.service'))) {
+    const values = (key: string): string[] => [...unit.text.replace(/\\\r?\n/g, ' ').matchAll(new RegExp(`^${key}=[-+!@]*(.*?)\\r?$`, 'gm'))].map(([, value]) => value!)
+    const prefix = /([^/]*@)\.service$/.exec(unit.path)?.[1]
+    const named = files.flatMap(({ text }) => text.split(/[^\w@.-]+/)).filter((word) => prefix !== undefined && word.startsWith(prefix)).map((word) => word.slice(prefix!.length).replace(/\.service$/, ''))
+    for (const instance of prefix === undefined ? [''] : new Set(named.filter((each) => /^\w/.test(each)))) {
+      const filled = (text: string): string => text.replace(/%[iI]/g, instance).replaceAll('%d', '/run/credentials').replaceAll('%S', '/var/lib').replaceAll('$$', '$')
+      const environment = new Map(values('Environment').flatMap((line) => [...filled(line).matchAll(/(\w+)=([^ "]*)/g)].map(([, name, value]) => [name!, value!] as const)))
+      const machine = hostMachine(docker, unit.path.replace('@', `@${instance}`), posix.resolve('/', filled(values('WorkingDirectory')[0] ?? '')), environment)
+      for (const command of [...values('ExecStartPre'), ...values('ExecStart')]) machine.follow(['sh', '-c', filled(command)])
+      if (machine.isInvolved) machine.report()
+      else if (startsServers(unit)) docker.deployment.findings.add('no-server-found', [unit.path])
+    }
+  }
+}

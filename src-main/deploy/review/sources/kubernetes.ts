@@ -1,0 +1,121 @@
+import type { DeployFile } from '../../deploy-data.ts'
+import { type Deployment, listeningPorts, type Place } from '../deployment.ts'
+import { Findings } from '../findings.ts'
+import { isUnknown } from '../unknown.ts'
+import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
+import { followPod, type Pod } from './pods.ts'
+import type { Docker } from './services.ts'
+import { documentsOf } from './yaml-file.ts'
+
+const MOST_PODS = 1000
+/** Where each kind keeps the template of its pods, and the API version that Kubernetes has served since 1.16 or 1.25. */
+const WORKLOADS: ReadonlyMap<string, readonly [template: string, apiVersion: string]> = new Map([
+  ['StatefulSet', ['spec.template', 'apps/v1']], ['Deployment', ['spec.template', 'apps/v1']], ['DaemonSet', ['spec.template', 'apps/v1']], ['ReplicaSet', ['spec.template', 'apps/v1']],
+  ['ReplicationController', ['spec.template', 'v1']], ['Job', ['spec.template', 'batch/v1']], ['CronJob', ['spec.jobTemplate.spec.template', 'batch/v1']], ['Pod', ['', 'v1']],
+])
+
+export function isManifest({ path, text }: DeployFile): boolean {
+  return /\.ya?ml$/i.test(path) && /^[ \t-]*["']?apiVersion["']?:/m.test(text) && /^[ \t-]*["']?kind["']?:/m.test(text)
+}
+
+export function isHelmTemplate({ text }: DeployFile): boolean {
+  return /\{\{-? *(if|include|range|with|template|toYaml|\$?\.(Values|Release|Chart))\b/.test(text)
+}
+
+/** Follows the pods of these manifests. @param around other manifests, of which only the ConfigMaps, Secrets and Services count */
+export function followManifests(docker: Docker, files: readonly DeployFile[], around: readonly DeployFile[]): void {
+  const { deployment } = docker
+  const objectsOf = (file: DeployFile, findings: Findings): Fields[] => (documentsOf(file, findings) ?? []).flatMap((document) => (at(document, 'kind') === 'List' ? listOf(at(document, 'items')) : [document])).map(fieldsOf)
+  const own = files.flatMap((file) => objectsOf(file, /redis|valkey/i.test(file.path + file.text) ? deployment.findings : new Findings()))
+  const all = [...own, ...around.flatMap((file) => objectsOf(file, new Findings()))]
+  for (const { path } of files) deployment.used.add(path)
+  deployment.hasOutsiders = around.length > 0
+  const pods = own.flatMap((object) => podsOf(deployment, object))
+  const services = all.filter(({ kind }) => kind === 'Service')
+  for (const service of services) for (const pod of pods) if (selects(service, pod)) addRoutes(service, pod)
+  for (const pod of pods) followPod(docker, pod, all)
+  for (const service of services) if (own.includes(service)) checkService(deployment, service, pods)
+  for (const object of own) {
+    const kind = textOf(object['kind'])
+    if (/redis|valkey/i.test(kind)) deployment.findings.add('operator', [nameOf(object)], kind)
+    const changesPods = kind === 'Kustomization' && Object.keys(object).some((key) => /^(patches.*|.*Generator|images|replicas|name(Pre|Suf)fix|helmCharts)$/.test(key))
+    if (changesPods || (kind === 'HelmRelease' && /redis|valkey/.test(JSON.stringify(object)))) deployment.findings.add('unread-part', [], kind)
+    if (kind === 'NetworkPolicy' && pods.some((pod) => matches(at(object, 'spec.podSelector.matchLabels') ?? {}, pod) && blocksPeers(deployment, object, pod))) deployment.findings.add('unread-part', [nameOf(object)], kind)
+  }
+}
+
+function nameOf(object: Fields): string {
+  return textOf(at(object, 'metadata.name'))
+}
+
+function podsOf(deployment: Deployment, object: Fields): Pod[] {
+  const [kind, name] = [textOf(object['kind']), nameOf(object)]
+  const [path, apiVersion] = WORKLOADS.get(kind) ?? []
+  if (path === undefined) return []
+  const template = path === '' ? object : fieldsOf(at(object, path))
+  const labels = fieldsOf(at(template, 'metadata.labels'))
+  const findings = new Findings()
+  if (object['apiVersion'] !== apiVersion) findings.add('refused-manifest', [name], `apiVersion: ${textOf(object['apiVersion'])} → ${apiVersion}`)
+  else if (apiVersion === 'apps/v1' && (at(object, 'spec.selector') === undefined || !matches(at(object, 'spec.selector.matchLabels') ?? {}, { labels }))) findings.add('refused-manifest', [name], 'spec.selector')
+  const count = Number(at(object, 'spec.replicas') ?? 1)
+  if (kind === 'DaemonSet' || !(count + deployment.places.length <= MOST_PODS)) findings.add('unknown-value', [name], 'replicas')
+  return Array.from({ length: count + deployment.places.length <= MOST_PODS ? Math.max(0, count) : 1 }, (_, index) => {
+    const podName = kind === 'StatefulSet' ? `${name}-${index}` : count === 1 ? name : `${name}-${index + 1}`
+    const place = deployment.addPlace('pod', podName, { networks: new Map([['', undefined]]), namespace: textOf(at(object, 'metadata.namespace')) || undefined })
+    const ofSet = kind === 'StatefulSet' ? { 'statefulset.kubernetes.io/pod-name': podName, 'apps.kubernetes.io/pod-index': index } : {}
+    const subdomain = textOf(kind === 'StatefulSet' ? at(object, 'spec.serviceName') : at(template, 'spec.subdomain'))
+    return { place, subdomain, findings, labels: { ...labels, ...ofSet }, spec: fieldsOf(template['spec']), claims: listOf(at(object, 'spec.volumeClaimTemplates')).map((claim) => nameOf(fieldsOf(claim))) }
+  })
+}
+
+function matches(selector: unknown, { labels }: Pick<Pod, 'labels'>): boolean {
+  return Object.entries(fieldsOf(selector)).every(([key, value]) => textOf(labels[key]) === textOf(value))
+}
+
+function selects(service: Fields, pod: Pod): boolean {
+  const namespace = textOf(at(service, 'metadata.namespace')) || undefined
+  return at(service, 'spec.selector') !== undefined && matches(at(service, 'spec.selector'), pod) && (namespace === undefined || pod.place.namespace === undefined || namespace === pod.place.namespace)
+}
+
+/** The number of a pod's port, which may be given by its name. */
+function portOf({ spec }: Pod, port: unknown): number {
+  const named = listOf(spec['containers']).flatMap((container) => listOf(at(container, 'ports'))).find((each) => at(each, 'name') === port)
+  return Number(at(named, 'containerPort') ?? port)
+}
+
+function addRoutes(service: Fields, pod: Pod): void {
+  const { place } = pod
+  const name = nameOf(service)
+  if (name === pod.subdomain) place.names.unshift(`${textOf(pod.spec['hostname']) || place.name}.${name}`)
+  if (at(service, 'spec.clusterIP') === 'None') return void place.names.push(name)
+  const isExposed = /^(NodePort|LoadBalancer)$/.test(textOf(at(service, 'spec.type')))
+  for (const port of listOf(at(service, 'spec.ports'))) place.routes.push({ name, port: Number(at(port, 'port')), targetPort: portOf(pod, at(port, 'targetPort') ?? at(port, 'port')), isExposed })
+}
+
+function portsAt({ servers }: Deployment, place: Place): number[] {
+  return servers.filter((server) => server.place === place).flatMap((server) => (server.isWhole ? listeningPorts(server) : [NaN]))
+}
+
+function checkService(deployment: Deployment, service: Fields, pods: readonly Pod[]): void {
+  const name = nameOf(service)
+  const selected = pods.filter((pod) => selects(service, pod))
+  const ports = listOf(at(service, 'spec.ports')).map((port) => Number(at(port, 'targetPort') ?? at(port, 'port')))
+  const isForServers = pods.some(({ subdomain, place }) => portsAt(deployment, place).length > 0 && (subdomain === name || ports.some((port) => portsAt(deployment, place).includes(port))))
+  if (selected.length === 0 && isForServers && at(service, 'spec.selector') !== undefined) {
+    // An operator or a sidecar may set such a label later.
+    const isSetLater = deployment.hasOutsiders || /role|master|primary/.test(Object.keys(fieldsOf(at(service, 'spec.selector'))).join())
+    return deployment.findings.add(isSetLater ? 'unknown-value' : 'service-without-pods', [name], 'selector')
+  }
+  for (const { place } of selected) {
+    const [listening, targets] = [portsAt(deployment, place), place.routes.filter((route) => route.name === name).map(({ targetPort }) => targetPort)]
+    const isKnown = listening.length > 0 && targets.length > 0 && !place.hasOthers && !listening.some(Number.isNaN) && !isUnknown(name)
+    if (isKnown && !targets.some((port) => listening.includes(port))) deployment.findings.add('service-without-pods', [name], `${targets[0] || 'targetPort'} ≠ ${listening[0]}`)
+  }
+}
+
+/** Whether a policy fails to name some port of a server in any rule, or limits where it may connect to. Whom a rule lets in is not looked at. */
+function blocksPeers(deployment: Deployment, policy: Fields, pod: Pod): boolean {
+  const allows = (rules: unknown, port: number): boolean => listOf(rules).some((rule) => at(rule, 'ports') === undefined || listOf(at(rule, 'ports')).some((each) => portOf(pod, at(each, 'port')) === port))
+  const limitsEgress = listOf(at(policy, 'spec.policyTypes')).includes('Egress')
+  return portsAt(deployment, pod.place).some((port) => !allows(at(policy, 'spec.ingress'), port) || (limitsEgress && !allows(at(policy, 'spec.egress'), port)))
+}

@@ -1,0 +1,116 @@
+import { posix } from 'node:path'
+import type { Place } from '../deployment.ts'
+import { type Mount, Store } from '../file-tree.ts'
+import { Findings } from '../findings.ts'
+import { unknown } from '../unknown.ts'
+import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
+import { followContainer, MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
+import { type Docker, imageOrLocalBuild } from './services.ts'
+
+export interface Pod {
+  readonly place: Place
+  readonly spec: Fields
+  readonly labels: Fields
+  /** The Service under which it has a name of its own. */
+  readonly subdomain: string
+  /** The volumes that its StatefulSet claims for it. */
+  readonly claims: readonly string[]
+  /** About its workload. They count if it is about Redis. */
+  readonly findings: Findings
+}
+
+type Volume = Omit<Mount, 'target' | 'source'>
+
+/** Follows a pod's init containers and then its containers. @param objects all that the manifests hold */
+export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]): void {
+  const { place, spec } = pod
+  const volumes = new Map<string, Volume>([
+    ...listOf(spec['volumes']).map((volume) => [textOf(at(volume, 'name')), volumeOf(fieldsOf(volume), objects)] as const),
+    ...pod.claims.map((name) => [name, { store: new Store(name, () => true), isPersistent: true }] as const),
+  ])
+  const [first, containers] = [listOf(spec['initContainers']), listOf(spec['containers'])]
+  for (const container of [...first, ...containers].map(fieldsOf)) {
+    const name = containers.length === 1 && container === containers[0] ? place.name : `${place.name}/${textOf(container['name'])}`
+    const findings = new Findings()
+    findings.addAll(pod.findings)
+    const { image, dockerfile } = imageOrLocalBuild(docker.deployment, name, textOf(container['image']), findings, container['command'] === undefined)
+    const { environment, hasOtherVariables } = environmentOf(pod, container, objects)
+    const [command, args] = ['command', 'args'].map((key) => (container[key] === undefined ? undefined : listOf(container[key]).map((word) => withReferences(textOf(word), environment))))
+    const words = [...(command ?? image.entrypoint), ...(args ?? (command === undefined ? image.command : []))]
+    if ([...listOf(container['command']), ...listOf(container['args'])].some((word) => typeof word !== 'string')) findings.add('refused-manifest', [name], 'args: "…"')
+    const mounts = mountsOf(container, volumes, (volume) => findings.add('refused-manifest', [name], `volumeMounts: ${volume}`))
+    const hadOthers = place.hasOthers
+    const machine = followContainer(docker.deployment, {
+      name, image, place, words, environment, hasOtherVariables, mounts, findings, hostname: textOf(spec['hostname']) || place.name, folder: textOf(container['workingDir']) || undefined, isInteractive: false,
+      probes: ['readinessProbe', 'livenessProbe', 'startupProbe'].map((key) => probeOf(container, container[key])),
+      isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
+    })
+    // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.
+    if (first.includes(container) && (words.length === 0 || machine.findings.all.length > 0)) for (const { store } of mounts) store.unknownPlaces.push('/')
+    if (first.includes(container)) place.hasOthers = hadOthers
+    else if (machine.servers.length > 0 || docker.machine(place.name)?.setup.place !== place) docker.remember(place.name, machine)
+    if (machine.servers.length > 0 && at(container, 'lifecycle.postStart') !== undefined) docker.deployment.findings.add('unread-part', [name], 'postStart')
+  }
+}
+
+/** A probe as a command. One that only connects is as good as a PING. */
+function probeOf(container: Fields, probe: unknown): string[] {
+  const port = at(probe, 'tcpSocket.port')
+  const named = listOf(container['ports']).find((each) => at(each, 'name') === port)
+  return port === undefined ? listOf(at(probe, 'exec.command')).map(textOf) : ['redis-cli', '-p', textOf(at(named, 'containerPort') ?? port), 'ping']
+}
+
+/** `$(NAME)` in arguments and variables. */
+function withReferences(text: string, environment: ReadonlyMap<string, string>): string {
+  return text.replace(/\$\$|\$\(([\w.-]+)\)/g, (whole, name?: string) => (name === undefined ? '$' : (environment.get(name) ?? whole))).slice(0, 1_000_000)
+}
+
+/** The entries of a ConfigMap or a Secret; undefined if it is not among the files. */
+function entriesOf(objects: readonly Fields[], kind: 'ConfigMap' | 'Secret', name: unknown): Map<string, string> | undefined {
+  const object = objects.find((each) => each['kind'] === kind && at(each, 'metadata.name') === name)
+  if (object === undefined) return undefined
+  const data = Object.entries(fieldsOf(object['data'])).map(([key, value]) => [key, kind === 'Secret' ? Buffer.from(textOf(value), 'base64').toString() : textOf(value)] as const)
+  return new Map([...data, ...Object.entries(fieldsOf(object['stringData'])).map(([key, value]) => [key, textOf(value)] as const)])
+}
+
+function environmentOf({ place, labels }: Pod, container: Fields, objects: readonly Fields[]): { readonly environment: Map<string, string>; readonly hasOtherVariables: boolean } {
+  const sources = listOf(container['envFrom']).map((from) => entriesOf(objects, 'ConfigMap', at(from, 'configMapRef.name') ?? null) ?? entriesOf(objects, 'Secret', at(from, 'secretRef.name') ?? null))
+  const environment = new Map(sources.flatMap((entries) => [...(entries ?? [])]))
+  const ofPod = new Map([['status.podIP', place.ip], ['metadata.name', place.name], ['metadata.namespace', place.namespace ?? 'default'], ...Object.entries(labels).map(([key, value]) => [`metadata.labels['${key}']`, textOf(value)] as const)])
+  for (const variable of listOf(container['env'])) {
+    const [name, from] = [textOf(at(variable, 'name')), at(variable, 'valueFrom')]
+    const [kind, reference] = at(from, 'secretKeyRef') === undefined ? (['ConfigMap', at(from, 'configMapKeyRef')] as const) : (['Secret', at(from, 'secretKeyRef')] as const)
+    const [source, key] = [textOf(at(reference, 'name')), textOf(at(reference, 'key'))]
+    const referenced = ofPod.get(textOf(at(from, 'fieldRef.fieldPath'))) ?? entriesOf(objects, kind, source)?.get(key) ?? unknown(kind === 'Secret' ? `secret ${source} ${key}` : name)
+    environment.set(name, from === undefined ? withReferences(textOf(at(variable, 'value')), environment) : referenced)
+  }
+  return { environment, hasOtherVariables: sources.includes(undefined) }
+}
+
+function volumeOf(volume: Fields, objects: readonly Fields[]): Volume {
+  const name = textOf(volume['name'])
+  const sources = volume['projected'] === undefined ? [volume] : listOf(at(volume, 'projected.sources')).map(fieldsOf)
+  const isGiven = sources.some((source) => source['configMap'] !== undefined || source['secret'] !== undefined)
+  if (!isGiven) return { store: new Store(name, () => volume['emptyDir'] !== undefined), isPersistent: volume['emptyDir'] === undefined }
+  const store = new Store(name, () => true)
+  for (const { configMap, secret } of sources) {
+    const owner = textOf(at(configMap ?? secret, 'name') ?? at(secret, 'secretName'))
+    const entries = entriesOf(objects, configMap === undefined ? 'Secret' : 'ConfigMap', owner)
+    const items = listOf(at(configMap ?? secret, 'items'))
+    if (entries === undefined) store.unknownPlaces.push('/')
+    for (const [key, text] of entries ?? []) {
+      const path = items.length === 0 ? key : at(items.find((item) => at(item, 'key') === key), 'path')
+      if (path !== undefined) store.put(posix.resolve('/', textOf(path)), { text, origin: `${owner}/${key}` })
+    }
+  }
+  return { store, isReadOnly: true }
+}
+
+function mountsOf(container: Fields, volumes: ReadonlyMap<string, Volume>, onMissing: (name: string) => void): Mount[] {
+  return listOf(container['volumeMounts']).flatMap((mount) => {
+    const volume = volumes.get(textOf(at(mount, 'name')))
+    if (volume === undefined) onMissing(textOf(at(mount, 'name')))
+    const paths = { target: posix.resolve('/', textOf(at(mount, 'mountPath'))), source: posix.resolve('/', textOf(at(mount, 'subPath'))) }
+    return volume === undefined ? [] : [{ ...volume, ...paths, isReadOnly: volume.isReadOnly === true || at(mount, 'readOnly') === true }]
+  })
+}
