@@ -28,6 +28,8 @@ export interface Place {
   readonly published: Publication[]
   /** Services of Kubernetes that lead here. */
   readonly routes: { readonly name: string; readonly port: number; readonly targetPort: number; readonly isExposed: boolean }[]
+  /** The profiles of Compose in which alone it is started. */
+  readonly profiles?: string
   readonly namespace?: string | undefined
   /** Names that `extra_hosts` gives it for other machines. */
   readonly extraHosts: string[]
@@ -35,6 +37,12 @@ export interface Place {
   hasOthers: boolean
   /** Whether it publishes ports that a variable without a value names. */
   hasUnknownPorts: boolean
+}
+
+export interface StoredPath {
+  readonly store: Store
+  readonly path: string
+  readonly isPersistent: boolean
 }
 
 /** One server as its files describe it. */
@@ -48,7 +56,9 @@ export interface Server extends Settings {
   /** False if it is started under a condition that reading can't decide. */
   readonly isCertain: boolean
   /** Where it writes its nodes.conf, or its configuration if it is a sentinel. */
-  readonly stateFile: { readonly store: Store; readonly path: string; readonly isPersistent: boolean } | undefined
+  readonly stateFile: StoredPath | undefined
+  /** Where it saves its keys. */
+  readonly dataFile: StoredPath | undefined
 }
 
 export interface Login {
@@ -68,6 +78,7 @@ export interface Creation {
   readonly version: ServerVersion | undefined
   /** Whether it refuses fewer than three primaries. */
   readonly needsThree: boolean
+  readonly usesTls: boolean
 }
 
 /** A node that a script gives slots or a primary by CLUSTER commands of its own. */
@@ -92,12 +103,16 @@ export class Deployment {
   readonly roleCommands: RoleCommand[] = []
   /** Services that are no Redis or Valkey. */
   readonly others = new Set<string>()
+  /** Those of them of which only the image's name is known, with that name. */
+  readonly unseenImages = new Map<string, string>()
   /** The opened files that have been followed. */
   readonly used = new Set<string>()
   readonly parserAnswers = new Map<string, string | undefined>()
   readonly opened: OpenedFiles
   /** Whether containers of other deployments may be in its networks. */
   hasOutsiders = false
+  /** Whether commands change the servers' settings after their start. */
+  hasRolesSetLater = false
   readonly #budget: { steps: number }
 
   constructor(opened: OpenedFiles, budget = { steps: MOST_STEPS }) {

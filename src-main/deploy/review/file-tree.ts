@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { globPattern } from './shell/patterns.ts'
-import { NotFollowed, unknown } from './unknown.ts'
+import { filled, NotFollowed, unknown } from './unknown.ts'
 
 const MOST_STORED_CHARS = 40_000_000
 
@@ -91,7 +91,7 @@ export class FileTree {
 
   /** Its text, which is unknown if the file is. */
   textOf(path: string): string {
-    return this.read(path)?.text ?? (path === '/dev/null' ? '' : `${unknown(/secret|pass/i.test(path) ? `secret ${posix.basename(path)}` : path)}\n`)
+    return this.read(path)?.text ?? (path === '/dev/null' ? '' : `${/secret|pass/i.test(path) ? filled(unknown(posix.basename(path))) : unknown(path)}\n`)
   }
 
   /** undefined if the files don't tell. */

@@ -42,6 +42,8 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'sentinel-hostname': (host) => `Sentinel will not start with the name ${host}. Add "sentinel resolve-hostnames yes", or give an IP address.`,
   'sentinel-file': () => 'Sentinel will not start without a configuration file that it can write. Copy the file to a writable place first.',
   'quorum-too-high': (counts) => `The quorum is greater than the number of sentinels (${counts}), so they will never fail over.`,
+  'tls-incomplete': (setting) => `TLS is set up only in part: ${setting} is missing.`,
+  'refused-compose': (key) => `Compose will refuse this: ${key} is not known, not declared, or given twice.`,
   'refused-manifest': (field) => `Kubernetes will refuse this, or never start its pods. Correct ${field}.`,
   'service-without-pods': (target) => `The Service leads to no server (${target}). Check its selector and targetPort.`,
   'slots-uncovered': (count) => `${count} of the 16384 slots have no owner. Run slotscope trib fix.`,
@@ -67,6 +69,8 @@ const WARNINGS: Wordings<WarningCode> = {
   'monitors-nothing': () => 'This sentinel has no "sentinel monitor" line, so it watches nothing.',
   'shared-sentinel-file': (path) => `Several sentinels write their state and their id into ${path}. Give each its own copy.`,
   'no-masterauth-after-failover': () => 'After a failover this server becomes a replica, and its masterauth will not let it log in.',
+  'same-data-file': (path) => `Several servers save their keys to ${path}, and after a restart load each other's. Give each its own dir.`,
+  'failing-command': (command) => `A script runs ${command} without a file, so it changes nothing. A variable may be misspelt.`,
   'state-not-kept': (path) => `${path} is not on a persistent volume, so a pod that is replaced has forgotten its cluster and its keys.`,
   'node-failing': () => 'These nodes had failed, or could not be reached, when this was written.',
   'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix.`,
@@ -128,5 +132,5 @@ export class Findings {
 
 /** Text from a file must not control a terminal. What is unknown in it is shown as `?`. */
 export function printable(text: string): string {
-  return text.slice(0, 300).replace(/⟦(\$\w+)⟧/g, '$1').replace(/⟦[^⟧]*⟧?|\b240\.\d+\.\d+\.\d+/g, '?').replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)!.toString(16)}}`)
+  return text.slice(0, 300).replace(/⟦§(\w+)!?⟧/g, '$$$1').replace(/⟦[^⟧]*⟧?|\b240\.\d+\.\d+\.\d+/g, '?').replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)!.toString(16)}}`)
 }

@@ -61,5 +61,5 @@ export function isServerImage({ family }: Image): boolean {
 
 /** Whether a name suggests a server, and not a tool or an application that uses one. */
 export function soundsLikeServer(name: string): boolean {
-  return /redis|valkey|keydb|dragonfly|sentinel|kvrocks/i.test(name) && !/insight|commander|exporter|redis[-_]?stat\b|admin|proxy|client|\b(ui|gui|web|app|api)\b|manager|monitor|operator|bench|backup|dashboard/i.test(name.replaceAll('_', '-'))
+  return /redis|valkey|keydb|dragonfly|sentinel|kvrocks/i.test(name) && !/insight|commander|exporter|redis[-_]?stat\b|admin|proxy|client|\b(ui|gui|web|app|api|php|nginx|demo)\b|manager|monitor|operator|bench|backup|dashboard/i.test(name.replaceAll('_', '-'))
 }

@@ -92,8 +92,8 @@ export class Machine implements System {
     this.keepsRunning()
   }
 
-  runsWithCrlf(script: string): void {
-    if (this.setup.image !== undefined) this.findings.add('crlf-script', [this.setup.name], script)
+  mistake(code: 'crlf-script' | 'failing-command', detail: string): void {
+    if (this.setup.image !== undefined) this.findings.add(code, [this.setup.name], detail)
   }
 
   keepsRunning(): void {

@@ -10,7 +10,7 @@ import type { Review, ReviewedNode } from './review-data.ts'
 import { followCompose } from './sources/compose.ts'
 import { followConfFiles, isServerConf, isTemplate } from './sources/conf-files.ts'
 import { DOCKERFILE } from './sources/dockerfile.ts'
-import { addMadeFiles, followScripts, followUnits, isScript, makesCluster, startsServers } from './sources/host-scripts.ts'
+import { addMadeFiles, followScripts, followUnits, isScript, makesCluster, startsServers, withCallers } from './sources/host-scripts.ts'
 import { followManifests, isHelmTemplate, isManifest } from './sources/kubernetes.ts'
 import { isNodesConf, reviewNodesConf } from './sources/nodes-conf.ts'
 import { Docker, newService, serverDockerfiles } from './sources/services.ts'
@@ -23,6 +23,7 @@ export interface ReviewOptions {
   readonly wouldBeOpened?: ((path: string) => boolean) | undefined
 }
 
+const USUAL_NAME = /(^|\/)(docker-)?compose\.ya?ml$/i
 const ABOUT_SERVERS = /redis|valkey/i
 const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insight|exporter|commander))|(redis|valkey)-server|^kind:.*(redis|valkey)/im
 
@@ -39,6 +40,10 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
   const cluster = checkCluster(deployment)
   const roles = checkReplication(deployment)
   reportLeftovers(deployment, chosen)
+  for (const [name, image] of deployment.servers.length === 0 ? deployment.unseenImages : []) {
+    deployment.findings.add('unknown-image', [name], image)
+    deployment.others.delete(name)
+  }
   if (deployment.servers.length === 0 && deployment.findings.all.length === 0) deployment.findings.add('no-nodes', [])
   const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
   return { kind, nodes, shape: shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
@@ -58,7 +63,7 @@ function followWithinLimits(deployment: Deployment, files: readonly DeployFile[]
 function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {
   const { deployment } = docker
   const scripts = files.filter(isScript)
-  const creators = scripts.filter((script) => makesCluster(script) && !startsServers(script))
+  const creators = withCallers(scripts, scripts.filter(makesCluster)).filter((script) => !startsServers(script))
   const composeFile = composeFileIn(chosen)
   const manifests = chosen.filter((file) => isManifest(file) && !isHelmTemplate(file))
   addMadeFiles(deployment, scripts)
@@ -85,13 +90,19 @@ function isNear({ path }: DeployFile, composeFile: DeployFile | undefined): bool
 }
 
 function isCompose({ path, text }: DeployFile): boolean {
-  return /(^|\/)(docker-)?compose\.ya?ml$/i.test(path) || (!/\.(sh|conf)$/.test(path) && /^["']?services["']?:/m.test(text) && /\b(image|build|extends)["']?:/.test(text))
+  return USUAL_NAME.test(path) || (!/\.(sh|conf)$/.test(path) && /^["']?services["']?:/m.test(text) && /\b(image|build|extends)["']?:/.test(text))
 }
 
 /** Of those that are about servers, the one with the usual name that lies highest. A YAML file that is all there is counts too. */
 function composeFileIn(files: readonly DeployFile[]): DeployFile | undefined {
-  const rank = ({ path, text }: DeployFile): number => path.split('/').length * 1000 + path.length + (/(^|\/)(docker-)?compose\.ya?ml$/i.test(path) ? 0 : 500) + (NAMES_SERVER.test(text) ? 0 : ABOUT_SERVERS.test(text) ? 50_000 : 100_000) + (/override|devcontainer/.test(path) ? 200_000 : 0)
-  const best = files.filter(isCompose).toSorted((a, b) => rank(a) - rank(b))[0]
+  const all = files.filter(isCompose)
+  const extended = new Set(all.flatMap(({ text }) => [...text.matchAll(/\bfile: *["']?([^"',}\r\n]*)/g)].map(([, path]) => posix.basename(path!))))
+  const ranked = all.map((file) => {
+    const { path, text } = file
+    const isPart = /override|devcontainer/.test(path) || extended.has(posix.basename(path))
+    return { file, faults: [isPart, !NAMES_SERVER.test(text), !ABOUT_SERVERS.test(text), path.split('/').length, !USUAL_NAME.test(path), path.length].map(Number) }
+  })
+  const best = ranked.toSorted((a, b) => a.faults.map((fault, at) => fault - b.faults[at]!).find((difference) => difference !== 0) ?? 0)[0]?.file
   if (best !== undefined) return ABOUT_SERVERS.test(best.text) || !files.some((file) => isManifest(file) && ABOUT_SERVERS.test(file.text)) ? best : undefined
   return files.length === 1 && /\.ya?ml$/i.test(files[0]!.path) && !isManifest(files[0]!) ? files[0] : undefined
 }

@@ -1,21 +1,33 @@
+import { createHash } from 'node:crypto'
+
 /* Text that only the running system will know stands in a value as a marker, so that it is carried into every setting that is made of it. */
 
 /** The marker for a value. Two markers with the same label stand for the same text. */
 export function unknown(label: string): string {
-  return `⟦${label.replace(/[^\w$]+/g, '_').slice(0, 80)}⟧`
+  return `⟦${/^§?\w{0,80}$/.test(label) ? label : createHash('sha256').update(label).digest('hex').slice(0, 12)}⟧`
+}
+
+/** The same unknown text, known not to be empty: a secret, or a variable that is demanded with `?`. */
+export function filled(text: string): string {
+  return text.replace(/!?⟧/, '!⟧')
+}
+
+/** Whether a text has any character; undefined if that is not known. */
+export function isFilled(text: string): boolean | undefined {
+  return text.replace(/⟦[^⟧!]*⟧/g, '') !== '' || (text === '' ? false : undefined)
 }
 
 export function isUnknown(text: string): boolean {
   return /[⟦⟧]/.test(text)
 }
 
-/** The marker for a variable that the user sets. */
+/** The marker for a variable that the user sets. It has no `$`, which a shell would expand again. */
 export function unsetVariable(name: string): string {
-  return unknown(`$${name}`)
+  return unknown(`§${name}`)
 }
 
 export function unsetVariablesIn(text: string): string[] {
-  return [...text.matchAll(/⟦\$([A-Za-z_]\w*)⟧/g)].map(([, name]) => name!)
+  return [...text.matchAll(/⟦§([A-Za-z_]\w*)!?⟧/g)].map(([, name]) => name!)
 }
 
 /** Begins a line of a file that a script writes only under a condition that reading can't decide. */

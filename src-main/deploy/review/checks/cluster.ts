@@ -102,6 +102,7 @@ function checkCreation(deployment: Deployment, creation: Creation): Review['shap
   const nodes = members.map((member) => serverAt(deployment, { name: by, place }, member, 'unknown-member'))
   for (const node of nodes.filter((each) => each !== undefined)) {
     if (isOff(node)) findings.add('cluster-off', [node.name])
+    if (!creation.usesTls && valueOf(node, 'port') === '0') findings.add('tls-incomplete', [by], '--tls')
     // redis-cli goes on after a password that nobody asked for.
     if (login !== undefined && accepts(node, NO_LOGIN) !== true) checkLogin(deployment, by, login, node, '--cluster create -a')
   }

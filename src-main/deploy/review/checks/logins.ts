@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type Deployment, type Login, type Server, valueOf } from '../deployment.ts'
 import type { ReviewCode } from '../review-data.ts'
-import { isUnknown } from '../unknown.ts'
+import { filled, isUnknown } from '../unknown.ts'
 
 export const NO_LOGIN: Login = { user: undefined, password: undefined }
 
@@ -15,7 +15,7 @@ export function accepts(server: Server, { user = 'default', password }: Login): 
   const secrets = user === 'default' && required !== undefined ? [`>${required}`, ...rules.filter((rule) => rule !== 'nopass')] : rules
   if (secrets.includes('nopass')) return password === undefined || user !== 'default' || (isUnknown(password) ? undefined : false)
   if (password === undefined) return false
-  if (secrets.includes(`>${password}`) || secrets.includes(`#${createHash('sha256').update(password).digest('hex')}`)) return true
+  if (secrets.some((secret) => filled(secret) === filled(`>${password}`)) || secrets.includes(`#${createHash('sha256').update(password).digest('hex')}`)) return true
   return isUnknown(password) || secrets.some(isUnknown) ? undefined : false
 }
 

@@ -3,7 +3,7 @@ import { asciiLower } from '../../../engine/ascii.ts'
 import { type Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
 import type { ReviewedNode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
-import { isUnknown } from '../unknown.ts'
+import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, serverAt } from './reach.ts'
@@ -26,10 +26,10 @@ export function checkReplication(deployment: Deployment): Roles {
   const watches = servers.filter(({ isSentinel }) => isSentinel).flatMap((sentinel) => checkSentinel(deployment, sentinel))
   for (const ofGroup of Map.groupBy(watches, ({ group }) => group).values()) checkGroup(deployment, ofGroup, primaryOf)
   const followed = new Set([...primaryOf.values(), ...watches.map(({ primary }) => primary)])
-  const isOpen = followed.has(undefined) || servers.some(({ isWhole }) => !isWhole) || findings.has('unread-part', 'unknown-command', 'unknown-image')
+  const isOpen = followed.has(undefined) || servers.some(({ isWhole }) => !isWhole) || findings.has('unknown-command', 'unknown-image') || deployment.hasRolesSetLater
   const roleOf = (server: Server): ReviewedNode['role'] => {
     if (server.isSentinel || isClustered(server)) return server.isSentinel ? 'sentinel' : 'cluster'
-    if (primaryOf.has(server)) return /⟦perhaps/.test(valueOf(server, 'replicaof') ?? '') ? 'unknown' : 'replica'
+    if (primaryOf.has(server)) return valueOf(server, 'replicaof')?.includes(PERHAPS) === true ? 'unknown' : 'replica'
     return followed.has(server) ? 'primary' : isOpen || isUnknown(valueOf(server, 'cluster-enabled') ?? '') ? 'unknown' : 'standalone'
   }
   const roles: Roles = new Map(servers.map((server) => [server, roleOf(server)]))
@@ -85,7 +85,8 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     const ownLogin = { user: sentinelOption(sentinel, 'sentinel-user')?.[0], password: sentinelOption(sentinel, 'sentinel-pass')?.[0] ?? valueOf(sentinel, 'requirepass') }
     if (sentinel !== watches[0]!.sentinel && accepts(watches[0]!.sentinel, NO_LOGIN) === false) checkLogin(deployment, sentinel.name, ownLogin, watches[0]!.sentinel, 'sentinel sentinel-pass')
     if (primary === undefined || primaryOf.has(primary)) continue
-    if (replicas.length === 0 && isCounted && ![...primaryOf.values()].includes(undefined) && !findings.has('unread-part')) findings.add('no-replica', [primary.name])
+    if (primary.directives.has('rename-command config')) findings.add('unread-part', [primary.name], 'rename-command CONFIG')
+    if (replicas.length === 0 && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
     for (const replica of replicas) {
       checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
       if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')

@@ -1,7 +1,8 @@
 import { isIP } from 'node:net'
 import { isLoopback } from '../../../explorer/address.ts'
-import { type Deployment, isClustered, isStandIn, listeningPorts, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
+import { type Deployment, isClustered, isOn, isStandIn, listeningPorts, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
 import { shownPath } from '../opened-files.ts'
+import type { ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
 import { accepts, NO_LOGIN } from './logins.ts'
@@ -9,10 +10,14 @@ import { boundHosts, isAddressOf, machineOf, splitAddress } from './reach.ts'
 
 /** Looks for what keeps any server from starting or from being reached, whatever its role. */
 export function checkServers(deployment: Deployment): void {
-  for (const server of deployment.servers) if (server.isWhole) checkListening(deployment, server)
+  for (const server of deployment.servers.filter(({ isWhole }) => isWhole)) {
+    checkListening(deployment, server)
+    checkTls(deployment, server)
+  }
   for (const place of deployment.places) checkPublished(deployment, place)
   checkPorts(deployment)
-  checkStateFiles(deployment)
+  checkSharedFiles(deployment, 'stateFile', ({ isSentinel }) => (isSentinel ? 'shared-sentinel-file' : 'same-nodes-file'))
+  if (!deployment.findings.has('same-nodes-file')) checkSharedFiles(deployment, 'dataFile', () => 'same-data-file')
 }
 
 function isOnlyOnLoopback(server: Server): boolean {
@@ -41,7 +46,7 @@ function checkListening(deployment: Deployment, server: Server): void {
   // Before Redis 7, a `bind` line turns protected mode off.
   if (mode === 'yes' && !(server.directives.has('bind') && isBefore(server.version, 700))) return isAsked ? findings.add('protected-mode', [name]) : undefined
   if (mode === undefined) return findings.add('unknown-value', [name], 'protected-mode')
-  const isExposed = place.kind === 'host' || place.published.some(({ hostIp }) => !isLoopback(hostIp)) || place.routes.some(({ isExposed: is }) => is)
+  const isExposed = place.kind === 'host' || place.published.some(({ hostIp }) => hostIp === '') || place.routes.some(({ isExposed: is }) => is)
   const needsCertificate = valueOf(server, 'port') === '0' && valueOf(server, 'tls-auth-clients') !== 'no'
   if (isExposed && !needsCertificate) findings.add('open-to-all', [name])
 }
@@ -58,11 +63,11 @@ function checkPublished({ servers, findings }: Deployment, place: Place): void {
 
 function checkPorts({ servers, places, findings, host: theHost }: Deployment): void {
   const taken = [
-    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp, port: hostPort, name: place.name, isStarted: true }))),
-    ...servers.flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined }))),
+    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp, port: hostPort, name: place.name, isStarted: true, profiles: place.profiles }))),
+    ...servers.flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined, profiles: undefined }))),
   ]
   for (const same of Map.groupBy(taken.filter(({ port }) => port > 0), ({ place, port }) => `${place.name} ${port}`).values()) {
-    const clashing = same.filter((one) => same.some((other) => other.name !== one.name && (one.host === other.host || one.host === '' || other.host === '')))
+    const clashing = same.filter((one) => same.some((other) => other.name !== one.name && (!one.profiles || !other.profiles || one.profiles === other.profiles) && (one.host === other.host || one.host === '' || other.host === '')))
     const mayBeApart = clashing.every(({ isStarted, host }) => !isStarted && host === '') && (clashing.length > 2 || clashing.length === servers.length || servers.some((server) => !isClustered(server)))
     if (clashing.length > 0) findings.add(mayBeApart ? 'which-machine' : 'same-port', clashing.map(({ name }) => name), same[0]!.port)
   }
@@ -70,14 +75,23 @@ function checkPorts({ servers, places, findings, host: theHost }: Deployment): v
   for (const same of Map.groupBy(fixed, ({ network, ip }) => `${network} ${ip}`).values()) if (same.length > 1) findings.add('same-address', same.map(({ name }) => name), same[0]!.ip)
 }
 
-function checkStateFiles({ servers, findings }: Deployment): void {
-  const keeping = servers.filter(({ stateFile }) => stateFile !== undefined && !isUnknown(stateFile.path))
-  for (const ofStore of Map.groupBy(keeping, ({ stateFile }) => stateFile!.store).values()) {
-    // Files that nothing starts may be for several machines.
-    const machine = (server: Server): string => (server.startedBy !== undefined || isLoopback(machineOf(server)) ? '' : machineOf(server) || (findings.has('which-machine') ? server.name : ''))
-    for (const same of Map.groupBy(ofStore, (server) => `${machine(server)} ${server.stateFile!.path}`).values()) {
-      const { store, path } = same[0]!.stateFile!
-      if (same.length > 1) findings.add(same[0]!.isSentinel ? 'shared-sentinel-file' : 'same-nodes-file', same.map(({ name }) => name), store.name === '' || same[0]!.place === same[1]!.place ? shownPath(path) : store.name + path)
+/** @param codeOf what it means that these servers share a file */
+function checkSharedFiles({ servers, findings }: Deployment, key: 'stateFile' | 'dataFile', codeOf: (server: Server) => ReviewCode): void {
+  const keeping = servers.filter((server) => server[key] !== undefined && !isUnknown(server[key].path))
+  for (const ofStore of Map.groupBy(keeping, (server) => server[key]!.store).values()) {
+    // Files that name different addresses are for different machines.
+    const machine = (server: Server): string => (server.isInContainer || isLoopback(machineOf(server)) ? '' : machineOf(server) || (findings.has('which-machine') ? server.name : ''))
+    for (const same of Map.groupBy(ofStore, (server) => `${machine(server)} ${server[key]!.path}`).values()) {
+      const { store, path } = same[0]![key]!
+      if (same.length > 1) findings.add(codeOf(same[0]!), same.map(({ name }) => name), store.name === '' || same[0]!.place === same[1]!.place ? shownPath(path) : store.name + path)
     }
   }
+}
+
+function checkTls({ findings }: Deployment, server: Server): void {
+  if (!Number(valueOf(server, 'tls-port'))) return
+  const needed = ['tls-cert-file', 'tls-key-file'].filter((name) => valueOf(server, name) === undefined)
+  // Without a plain port, nodes can only reach each other by TLS.
+  const switches = valueOf(server, 'port') !== '0' ? [] : isClustered(server) ? ['tls-cluster', 'tls-replication'] : server.directives.has('replicaof') ? ['tls-replication'] : []
+  for (const name of [...needed, ...switches.filter((each) => !isOn(server, each)).map((each) => `${each} yes`)]) findings.add('tls-incomplete', [server.name], name)
 }

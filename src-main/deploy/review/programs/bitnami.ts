@@ -4,7 +4,7 @@ import { bytesFromText } from '../../../engine/text.ts'
 import type { Machine } from '../machine.ts'
 import { isBefore } from '../settings/versions.ts'
 import type { Call, Status } from '../shell/call.ts'
-import { isUnknown, unknown } from '../unknown.ts'
+import { filled, isUnknown, unknown } from '../unknown.ts'
 import { wordsOf } from './image-scripts.ts'
 
 /* Bitnami's images are set up by variables. */
@@ -37,7 +37,7 @@ class BitnamiVariables {
     const names = [this.fullName(name), `${this.fullName('')}${name}`]
     const file = scope.list(`${names[0]}_FILE`)?.[0]
     if (file !== undefined) return files.textOf(file).replace(/\n+$/, '')
-    return names.map((each) => scope.list(each)?.[0]).find((value) => value) ?? (scope.isOpen && name.endsWith('PASSWORD') ? unknown(`secret ${name}`) : undefined)
+    return names.map((each) => scope.list(each)?.[0]).find((value) => value) ?? (scope.isOpen && name.endsWith('PASSWORD') ? filled(unknown(name)) : undefined)
   }
 
   isYes(name: string): boolean {
@@ -65,7 +65,7 @@ class BitnamiVariables {
   /** The ports, with TLS if it is on. */
   ports(prefix: string, usual: string): Option[] {
     const [port = usual, tlsPort = usual] = [this.get(`${prefix}PORT_NUMBER`), this.get(`${prefix}TLS_PORT_NUMBER`)]
-    return this.isYes(`${prefix}TLS_ENABLED`) ? [['port', port === tlsPort ? '0' : port], ['tls-port', tlsPort], ['tls-cluster', 'yes']] : [['port', port]]
+    return this.isYes(`${prefix}TLS_ENABLED`) ? [['port', port === tlsPort ? '0' : port], ['tls-port', tlsPort], ['tls-cluster', 'yes'], ['tls-replication', 'yes'], ['tls-cert-file', this.get(`${prefix}TLS_CERT_FILE`)], ['tls-key-file', this.get(`${prefix}TLS_KEY_FILE`)]] : [['port', port]]
   }
 }
 
@@ -118,7 +118,7 @@ function bitnamiCreate(machine: Machine, call: Call, variables: BitnamiVariables
   const port = variables.get(variables.isYes('TLS_ENABLED') ? 'TLS_PORT_NUMBER' : 'PORT_NUMBER') ?? '6379'
   const password = call.scope.list('REDISCLI_AUTH')?.[0] ?? variables.get('PASSWORD')
   // The image looks the names up itself, so what is said of redis-cli and names doesn't hold.
-  return machine.follow(['redis-trib.rb', 'create', ...members.map((member) => (member.includes(':') ? member : `${member}:${port}`)), '--replicas', variables.get('CLUSTER_REPLICAS') ?? '1', '--yes', ...(password ? ['-a', password] : [])], call)
+  return machine.follow(['redis-trib.rb', 'create', ...members.map((member) => (member.includes(':') ? member : `${member}:${port}`)), '--replicas', variables.get('CLUSTER_REPLICAS') ?? '1', '--yes', ...(variables.isYes('TLS_ENABLED') ? ['--tls'] : []), ...(password ? ['-a', password] : [])], call)
 }
 
 function bitnamiSentinel(machine: Machine, call: Call, variables: BitnamiVariables): Status {

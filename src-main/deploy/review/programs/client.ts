@@ -27,6 +27,7 @@ export function followClient(machine: Machine, call: Call): Status {
     machine.isInvolved = true
   } else if (/^(replicaof|slaveof|sentinel (monitor|set)|config set|acl setuser)\b/.test(command) && machine.setup.image !== undefined) {
     machine.findings.add('unread-part', [by], /^(replicaof|slaveof)/.exec(command)?.[0] ?? command)
+    deployment.hasRolesSetLater = true
     machine.isInvolved = true
   } else if (isLoopback(host) && !options.has('-s') && !options.has('-u') && !operands.some(isUnknown)) machine.askedPorts.push(Number(port))
   return printUnknown(call)
@@ -39,7 +40,7 @@ function create(machine: Machine, call: Call, members: readonly string[], option
   const isConfirmed = ['--cluster-yes', '--yes'].some((option) => options.has(option)) || call.input !== undefined || call.scope.get('REDISCLI_CLUSTER_YES') === '1'
   if (!isConfirmed && image !== undefined && call.startedIn === machine && !machine.setup.isInteractive) machine.findings.add('not-confirmed', [by])
   const replicasEach = Number(options.get('--cluster-replicas') ?? options.get('--replicas') ?? 0)
-  deployment.creations.push({ by, place, members, replicasEach, login: loginOf(call, options), version: call.program.endsWith('cli') ? image?.version : undefined, needsThree: /redis-(cli|trib)/.test(call.program) && image?.version?.server !== 'valkey' })
+  deployment.creations.push({ by, place, members, replicasEach, usesTls: options.has('--tls'), login: loginOf(call, options), version: call.program.endsWith('cli') ? image?.version : undefined, needsThree: /redis-(cli|trib)/.test(call.program) && image?.version?.server !== 'valkey' })
 }
 
 function loginOf({ scope }: Call, options: ReadonlyMap<string, string>): Login | undefined {

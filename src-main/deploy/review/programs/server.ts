@@ -1,7 +1,9 @@
 import { posix } from 'node:path'
-import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, valueOf } from '../deployment.ts'
+import { machineOf } from '../checks/reach.ts'
+import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, type StoredPath, valueOf } from '../deployment.ts'
+import type { FileTree } from '../file-tree.ts'
 import type { Machine } from '../machine.ts'
-import { readSettings, reportAbsent } from '../settings/read-settings.ts'
+import { readSettings, reportAbsent, type Settings } from '../settings/read-settings.ts'
 import type { Call, Status } from '../shell/call.ts'
 import { printUnknown } from '../shell/text-tools.ts'
 import { isUnknown, NotFollowed } from '../unknown.ts'
@@ -22,17 +24,28 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   // The official images are built with protected mode off. Of other images it is not known.
   if (!settings.directives.has('protected-mode')) settings.directives.set('protected-mode', [settings.isSentinel || image?.family === 'official' ? 'no' : image?.family === 'other' ? '' : 'yes'])
   const statePath = settings.isSentinel ? configFile : isClustered(settings) && settings.isWhole ? posix.resolve(folder, valueOf(settings, 'cluster-config-file') ?? 'nodes.conf') : undefined
-  const state = statePath === undefined ? undefined : files.locate(statePath)
   const server: Server = {
     ...settings, place, version: image?.version, startedBy: isStarted ? name : undefined, isInContainer: image !== undefined, isCertain: call.isCertain,
     name: image === undefined && configFile !== undefined ? (files.read(configFile)?.origin ?? name) : name,
-    stateFile: state && { store: state.store, path: state.path, isPersistent: state.mount?.isPersistent === true },
+    stateFile: storedPath(files, statePath), dataFile: storedPath(files, isStarted || posix.isAbsolute(valueOf(settings, 'dir') ?? '') ? dataPath(settings, folder) : undefined),
   }
-  if (settings.isSentinel && (state === undefined || state.mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
+  if (settings.isSentinel && (configFile === undefined || files.locate(configFile).mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
   if (image?.family === 'official') checkPaths(machine, server, folder)
   machine.isInvolved = true
   if (!isRepeat(machine, server)) add(machine, server, call)
   return true
+}
+
+function dataPath(settings: Settings, folder: string): string | undefined {
+  if (settings.isSentinel || !settings.isWhole) return undefined
+  if (isOn(settings, 'appendonly')) return posix.resolve(folder, valueOf(settings, 'appenddirname') ?? '', valueOf(settings, 'appendfilename') ?? 'appendonly.aof')
+  return settings.directives.get('save')?.[0] === '' ? undefined : posix.resolve(folder, valueOf(settings, 'dbfilename') ?? 'dump.rdb')
+}
+
+function storedPath(files: FileTree, seenPath: string | undefined): StoredPath | undefined {
+  if (seenPath === undefined) return undefined
+  const { store, path, mount } = files.locate(seenPath)
+  return { store, path, isPersistent: mount?.isPersistent === true }
 }
 
 /** Only of the official images is it known which files and folders they have. */
@@ -49,12 +62,15 @@ function checkPaths({ files, findings }: Machine, server: Server, folder: string
 /** Whether this is the same server again: by another way through a script, or by another script, as one for restarts. */
 function isRepeat({ setup, findings }: Machine, server: Server): boolean {
   const { port } = portsOf(server)
-  const isByOtherScript = (other: Server): boolean => !server.isInContainer && !other.isInContainer && other.startedBy !== server.startedBy
+  const isByOtherScript = (other: Server): boolean => !server.isInContainer && !other.isInContainer && other.startedBy !== server.startedBy && machineOf(other) === machineOf(server)
   const earlier = setup.deployment.servers.find((other) => other.place === server.place && server.startedBy !== undefined && Object.is(portsOf(other).port, port)
     && (isByOtherScript(other) || (other.startedBy === server.startedBy && !(other.isCertain && server.isCertain))))
   if (earlier === undefined) return false
   const differing = [...new Set([...earlier.directives.keys(), ...server.directives.keys()])].filter((name) => earlier.directives.get(name)?.join() !== server.directives.get(name)?.join())
-  if (differing.length === 0) return true
+  const [password, masterauth] = ['requirepass', 'masterauth'].map((name) => valueOf(server, name))
+  // A password that the user may give, for clients and replicas alike, breaks nothing that works without it.
+  const isOptionalPassword = valueOf(earlier, 'requirepass') === undefined && password === masterauth && differing.every((name) => name === 'requirepass' || name === 'masterauth')
+  if (differing.length === 0 || isOptionalPassword) return true
   if (isByOtherScript(earlier)) findings.add('other-deployment', [setup.name])
   else {
     findings.add('unknown-value', [setup.name], differing.join(', '))

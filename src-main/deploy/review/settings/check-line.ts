@@ -6,8 +6,10 @@ import { isBefore, lacksSetting, NEWEST, refusalOfSkipped, type ServerVersion, t
 
 export interface LineReader {
   readonly version: ServerVersion | undefined
-  /** Whether its image or a `loadmodule` line brings modules. */
+  /** Whether its image brings modules. */
   readonly hasModules: boolean
+  /** Whether any line loads one. */
+  readonly loadsModules?: boolean
   /** The parser's answers so far. Nodes mostly share their lines. */
   readonly answers: Map<string, string | undefined>
 }
@@ -21,7 +23,9 @@ const ADDRESS = /^(bind|cluster-announce-ip|(replica|slave)-announce-ip|replicao
 /** Why the server would refuse a line; undefined if it takes it. Of a line with an unknown value, only the name is checked. */
 export function refusalOf(name: string, words: readonly string[], reader: LineReader): string | typeof NOT_KNOWN | undefined {
   const { version } = reader
-  if (name === 'loadmodule' && words.length > 0) return undefined
+  if (name === 'loadmodule' && words.length > 0) return reader.hasModules ? undefined : NOT_KNOWN
+  // What Sentinel, replicas and cluster tools do without these commands is not looked at.
+  if (name === 'rename-command' && /^(cluster|psync|replconf|info|ping|replicaof|slaveof)$/i.test(words[0] ?? '')) return NOT_KNOWN
   const reason = parsersRefusal(name, words, reader)
   // This one is only a setting of `slotscope node`.
   if (reason === UNKNOWN_NAME || name === 'atomic-slot-migration') return unknownName(name, words, reader)
@@ -43,9 +47,9 @@ function isNewerThanKnown(version: ServerVersion | undefined): boolean {
   return version !== undefined && version.number > NEWEST[version.server]
 }
 
-function unknownName(name: string, words: readonly string[], { version, hasModules }: LineReader): string | typeof NOT_KNOWN {
+function unknownName(name: string, words: readonly string[], { version, hasModules, loadsModules = false }: LineReader): string | typeof NOT_KNOWN {
   if (/^(rename-command|user|include|loadmodule)$/.test(name) || isSkipped(name)) return words.some(isUnknown) ? NOT_KNOWN : 'wrong number of arguments'
-  const mayBeOfModule = OF_A_MODULE.test(name) && (hasModules || version === undefined)
+  const mayBeOfModule = OF_A_MODULE.test(name) && (hasModules || loadsModules || version === undefined)
   return mayBeOfModule || isNewerThanKnown(version) ? NOT_KNOWN : 'there is no such setting'
 }
 

@@ -100,10 +100,15 @@ class FileReader {
       if (line === '' || line.startsWith('#')) continue
       const [first, ...words] = splitInlineArguments(bytesFromText(line))?.map(textFromBytes) ?? []
       const where = hasLineNumbers ? `line ${at + 1}` : ''
-      if (first === undefined) this.#start.findings.add('unreadable', [source], `${where || 'arguments'}: unbalanced quotes`)
-      else if (/[\u00a0\u3000]/.test(first + (words[0]?.[0] ?? ''))) this.#start.findings.add('odd-blank', [source], at + 1)
+      if (first === undefined) this.#unread('unreadable', source, `${where || 'arguments'}: unbalanced quotes`)
+      else if (/[\u00a0\u3000]/.test(first + (words[0]?.[0] ?? ''))) this.#unread('odd-blank', source, at + 1)
       else this.#line({ words: [isUnknown(first) ? first : asciiLower(first), ...words], source, where, isCertain: !raw.includes(PERHAPS) })
     }
+  }
+
+  #unread(code: 'unreadable' | 'odd-blank', source: string, detail: string | number): void {
+    this.#start.findings.add(code, [source], detail)
+    this.isWhole = false
   }
 
   #line(line: Line): void {
@@ -129,24 +134,26 @@ function placeOf({ where, words }: Line, wordCount = 1): string {
 
 /** The words of a line as the checks take them: unknown, if the line may not be there. */
 function valuesOf(line: Line, name: string, { name: server, findings }: Start, from: number): string[] {
-  const values = line.words.slice(from).map((word) => (line.isCertain ? word : unknown(`perhaps ${word}`)))
+  const values = line.words.slice(from).map((word) => (line.isCertain ? word : PERHAPS + unknown(word)))
   if (values.some(isUnknown) && !SECRET.test(name)) findings.addUnknown(server, name, line.words.join(' '))
   return values
 }
 
 function checkedDirectives(lines: readonly Line[], start: Start): Settings['directives'] {
   const directives = new Map<string, readonly string[]>()
-  const reader = { ...start, hasModules: start.hasModules || lines.some(({ words }) => words[0] === 'loadmodule') }
+  const reader = { ...start, loadsModules: lines.some(({ words }) => words[0] === 'loadmodule') }
   for (const line of lines) {
     const [written = '', ...words] = line.words
     const name = ALIASES.get(written) ?? written
     const refusal = refusalOf(written, words, reader)
-    if (refusal === NOT_KNOWN) start.findings.add('unknown-setting', [line.source], written)
+    if (refusal === NOT_KNOWN && /^(rename-command|loadmodule)$/.test(name)) start.findings.add('unread-part', [line.source], `${name} ${words[0]}`)
+    else if (refusal === NOT_KNOWN) start.findings.add('unknown-setting', [line.source], written)
     else if (refusal !== undefined) start.findings.add('refused-setting', [line.source], `${placeOf(line)}: ${refusal}`)
     // The words before a comment say what was meant, which keeps one mistake from looking like several.
     const end = refusal === undefined ? -1 : line.words.findIndex((word) => word.startsWith('#'))
     const values = valuesOf(end === -1 ? line : { ...line, words: line.words.slice(0, end) }, name, start, 1)
-    directives.set(name, /^(bind|replicaof)$/.test(name) ? values.flatMap((value) => value.split(' ')) : values)
+    if (name === 'rename-command') directives.set(`${name} ${asciiLower(words[0] ?? '')}`, values)
+    else directives.set(name, /^(bind|replicaof)$/.test(name) ? values.flatMap((value) => value.split(' ')) : values)
   }
   if (/^no one$/i.test(directives.get('replicaof')?.join(' ') ?? '')) directives.delete('replicaof')
   return directives

@@ -4,6 +4,7 @@ import { isUnknown, unknown } from '../unknown.ts'
 import { optionsOf, type Program } from './call.ts'
 import { holds } from './conditions.ts'
 import { numberOf, splitAtSeparators } from './expansion.ts'
+import { TRUE_OR_FALSE } from './scope.ts'
 
 /* The commands that change the shell's own state. Those that run other commands are in the script reader. */
 
@@ -47,6 +48,7 @@ export const BUILTINS: ReadonlyMap<string, Program> = new Map(Object.entries<Pro
   ':': () => true,
   'true': () => true,
   'false': () => false,
+  [TRUE_OR_FALSE]: () => undefined,
   'test': (call) => holds(call.args, call, false),
   '[': (call) => holds(call.args.slice(0, -1), call, false),
   'cd': succeeding(({ args, scope }) => (scope.folder = args.at(-1) === '-' ? scope.get('OLDPWD') : (scope.set('OLDPWD', scope.folder), posix.resolve(scope.folder, args.at(-1) ?? '/')))),

@@ -43,8 +43,8 @@ export interface System {
   readonly otherProgram: Program
   /** A script can't be followed to its end. */
   notFollowed(script: string, why: string): void
-  /** A script is run whose first line ends in CR, with which Linux finds no interpreter. */
-  runsWithCrlf(script: string): void
+  /** A script won't do what it is meant to: its first line ends in CR, with which Linux finds no interpreter, or a command lacks its file. */
+  mistake(code: 'crlf-script' | 'failing-command', detail: string): void
   /** The script doesn't end by itself. */
   keepsRunning(): void
   /** Counts one command against the limit of the whole review. @throws NotFollowed */

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { isUnknown } from '../unknown.ts'
+import { isFilled, isUnknown } from '../unknown.ts'
 import { type Call, not, type Status } from './call.ts'
 import { globPattern, posixPattern } from './patterns.ts'
 
@@ -29,11 +29,6 @@ export function holds(words: readonly string[], place: Place, hasPatterns: boole
   if (words.length <= 1) return isFilled(first)
   if (words.length === 2) return unary(first, second, place)
   return words.length === 3 ? binary(first, second, third, hasPatterns) : undefined
-}
-
-function isFilled(text: string): Status {
-  // What comes from a secret, or from a variable that must be set, is not empty.
-  return text.replace(/⟦(?!secret)[^⟧]*⟧/g, '') !== '' || (text === '' ? false : undefined)
 }
 
 function unary(operator: string, operand: string, { files, scope }: Place): Status {

@@ -1,5 +1,5 @@
 import { asciiLower, asciiUpper } from '../../../engine/ascii.ts'
-import { bounded, isUnknown, NotFollowed, unknown, unsetVariable } from '../unknown.ts'
+import { bounded, filled, isUnknown, NotFollowed, unknown, unsetVariable } from '../unknown.ts'
 import { calculate } from './arithmetic.ts'
 import { globPattern, quotedForGlob } from './patterns.ts'
 import type { Scope } from './scope.ts'
@@ -128,10 +128,11 @@ function variableValues(part: VariablePart, shell: Expanding): readonly string[]
   const sign = /^:?([-=+?])$/.exec(operator)?.[1]
   if (sign === '+') return [isSet(part, shell) ? textOfWord(operand, shell) : '']
   if (sign !== undefined && !isSet(part, shell)) {
-    const value = sign === '?' ? unsetVariable(name) : textOfWord(operand, shell)
+    const value = sign === '?' ? filled(unsetVariable(name)) : textOfWord(operand, shell)
     if (sign !== '-') shell.scope.set(name, value)
     return [value]
   }
+  if (operator === ':?' && isUnknown(shell.scope.get(name))) shell.scope.set(name, filled(shell.scope.get(name)))
   const isList = indexOf(part, shell) === '@'
   const values = storedValues(part, shell) ?? (isList ? [] : [shell.scope.unset(name)])
   if (part.prefix === '#') return [values.some(isUnknown) && (!isList || values.length === 1) ? unknown('length') : String(isList || indexOf(part, shell) === '*' ? (shell.scope.list(name)?.length ?? 0) : values[0]!.length)]

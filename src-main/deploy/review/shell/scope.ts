@@ -4,6 +4,9 @@ import type { Command } from './syntax.ts'
 /** Variables that the shell itself sets to something that no file tells. */
 const OF_THE_SYSTEM = /^(RANDOM|SECONDS|UID|EUID|PPID|LINENO|OSTYPE|BASHPID|BASH_REMATCH|HOME|PATH|USER|[$!-])$/
 
+/** The value of a flag that scripts run as a command, as in `if $is_ready`. */
+export const TRUE_OR_FALSE = unknown('true_or_false')
+
 export interface SavedVariable {
   readonly name: string
   readonly value: readonly string[] | undefined
@@ -84,7 +87,7 @@ export class Scope {
     for (const other of others) {
       for (const name of new Set([...this.variables.keys(), ...other.variables.keys()])) {
         const [mine, theirs] = [this.variables.get(name), other.variables.get(name)]
-        if (mine !== theirs && mine?.join('\0') !== theirs?.join('\0')) this.variables.set(name, [unknown(name)])
+        if (mine !== theirs && mine?.join('\0') !== theirs?.join('\0')) this.variables.set(name, [[mine, theirs].every((list) => ['true', 'false', TRUE_OR_FALSE].includes(list?.[0] ?? '')) ? TRUE_OR_FALSE : unknown(name)])
       }
       for (const name of other.exported) this.exported.add(name)
       for (const [name, body] of other.functions) this.functions.set(name, body)

@@ -258,7 +258,7 @@ export class ScriptReader implements Expanding {
     if (program === 'eval') return this.#run(parseScript(args.join(' ')), context)
     if (program === 'exec') return args.length === 0 || this.#leave('exit', undefined, this.#call(args, context))
     if (program === 'source' || program === '.') return this.#source(args[0] ?? '', context)
-    if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v')) return print(context, `${args.at(-1)}\n`) && undefined
+    if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v')) return this.#which(args.at(-1) ?? '', context)
     if (name === 'xargs') return this.#xargs(args, context)
     if (WRAPPERS.has(name)) return this.#wrapped(args, WRAPPERS.get(name)!, context)
     if (SHELL.test(name)) return this.#shell(args, context)
@@ -267,8 +267,15 @@ export class ScriptReader implements Expanding {
     const known = BUILTINS.get(program) ?? TEXT_TOOLS.get(name) ?? FILE_TOOLS.get(name) ?? (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
     if (known !== undefined) return known(call)
     const isScript = path !== undefined && !/^#!(?!.*\b(ba|a|da|z)?sh\b)/.test(this.#system.files.textOf(path))
-    if (isScript && /^#!.*\r\n/.test(this.#system.files.textOf(path))) this.#system.runsWithCrlf(this.#system.files.read(path)?.origin ?? path)
+    if (isScript && /^#!.*\r\n/.test(this.#system.files.textOf(path))) this.#system.mistake('crlf-script', this.#system.files.read(path)?.origin ?? path)
     return isScript ? this.#script(path, args, context) : this.#system.otherProgram(call)
+  }
+
+  /** A program that the review knows is taken to be there. An image's entrypoint is there only in that image. */
+  #which(name: string, context: Context): Status {
+    const isKnown = [WRAPPERS, TEXT_TOOLS, FILE_TOOLS].some((tools) => tools.has(name)) || this.#system.program(name) !== undefined || this.#scriptAt(name) !== undefined
+    if (!isKnown && name === 'docker-entrypoint.sh') return false
+    return print(context, `${name}\n`) && (isKnown || undefined)
   }
 
   #callOf(program: string, args: readonly string[], context: Context): Call {

@@ -14,7 +14,7 @@ export function print({ output, isOutputCertain }: Pick<Call, 'output' | 'isOutp
 }
 
 export function printUnknown(call: Call): undefined {
-  print(call, `${unknown([posix.basename(call.program), ...call.args].join(' '))}\n`)
+  print(call, `${unknown([posix.basename(call.program), ...call.args, call.input?.text ?? ''].join(' '))}\n`)
   return undefined
 }
 
@@ -69,6 +69,10 @@ const envsubst: Program = (call) => {
   }))
 }
 
+function markersIn(text: string): string | undefined {
+  return text.match(/⟦[^⟧]*⟧/g)?.join()
+}
+
 /** One command of sed, as a function of a line. It prints with `emit`, and returns undefined for a line that it deletes. */
 function sedCommand(rest: { text: string }, isExtended: boolean): (line: string, emit: (line: string) => void) => string | undefined {
   const found = /^(?:\/((?:\\.|[^/\\])*)\/)? *(?:s([^\w\\ ])((?:\\.|(?!\2)[^\\])*)\2((?:\\[^]|(?!\2)[^\\])*)\2([gpiI]*)|(d)|([aic])\\?[ \n]*(.*))[ ;\n]*/.exec(rest.text)
@@ -83,7 +87,8 @@ function sedCommand(rest: { text: string }, isExtended: boolean): (line: string,
     if (!where.test(line)) return line
     if (deletes !== undefined) return undefined
     if (adds !== undefined) return adds === 'c' ? added : adds === 'a' ? `${line}\n${added}` : `${added}\n${line}`
-    const changed = bounded(line.replace(pattern, replacement))
+    const replaced = bounded(line.replace(pattern, replacement))
+    const changed = isUnknown(line) && markersIn(replaced) !== markersIn(line) && !/^\^?[#\w]/.test(from) ? unknown(replaced) : replaced
     if (flags.includes('p') && line.search(pattern) !== -1) emit(changed)
     return changed
   }
@@ -111,7 +116,8 @@ const sed: Program = (call) => {
   const { options, operands } = optionsOf(call.args.map((arg) => arg.replace(/^-i\..*|^--in-place.*/, '-i')).filter((arg) => arg !== ''), 'e')
   const script = options.get('e')?.join('\n') ?? operands.shift() ?? ''
   if (!options.has('i')) return print(call, edited(inputOf(call, operands), script, options, true))
-  for (const path of operands) call.files.write(posix.resolve(call.scope.folder, path), edited(inputOf(call, [path]), script, options, call.isCertain))
+  if (operands.length === 0 && call.isCertain) call.startedIn.mistake('failing-command', 'sed -i')
+  for (const path of operands.filter((each) => call.files.has(posix.resolve(call.scope.folder, each)) !== false)) call.files.write(posix.resolve(call.scope.folder, path), edited(inputOf(call, [path]), script, options, call.isCertain))
   return true
 }
 

@@ -1,6 +1,6 @@
 import { asciiTrim } from '../../../engine/ascii.ts'
 import type { Publication } from '../deployment.ts'
-import { unsetVariable } from '../unknown.ts'
+import { filled, unsetVariable } from '../unknown.ts'
 
 /* The ways in which the Compose Specification lets one write the same thing. */
 
@@ -45,7 +45,7 @@ export function interpolated(text: string, variables: ReadonlyMap<string, string
     const name = (bare ?? braced)!
     const set = colon === ':' ? variables.get(name) || undefined : variables.get(name)
     if (sign === '+') return set === undefined ? '' : interpolated(other!, variables, unset)
-    return set ?? (sign === '-' ? interpolated(other!, variables, unset) : sign === '?' ? unsetVariable(name) : unset(name))
+    return set ?? (sign === '-' ? interpolated(other!, variables, unset) : sign === '?' ? filled(unsetVariable(name)) : unset(name))
   })
 }
 

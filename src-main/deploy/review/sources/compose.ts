@@ -3,15 +3,16 @@ import { posix } from 'node:path'
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import { hostPath, openedPath, shownPath } from '../opened-files.ts'
-import { unsetVariable } from '../unknown.ts'
-import { at, type Fields, fieldsOf, listOf, merged, textOf, variablesOf, withVariables } from './compose-values.ts'
+import { isUnknown, unsetVariable } from '../unknown.ts'
+import { at, type Fields, fieldsOf, listOf, merged, textOf, variablesOf, volumeOf, withVariables } from './compose-values.ts'
 import { type Docker, newService, type Service } from './services.ts'
 import { documentsOf } from './yaml-file.ts'
 
 const MOST_EXTENDS = 8
 const MOST_COPIES = 100
 /** Keys that change what a service runs or reaches in ways that are not followed. */
-const UNREAD_KEYS = ['volumes_from', 'external_links', 'post_start', 'provider']
+const UNREAD_KEYS = ['volumes_from', 'external_links', 'post_start', 'provider', 'net']
+const SERVICE_KEY = /^(x-.*|annotations|attach|blkio_config|build|cap_(add|drop)|cgroup(_parent)?|command|configs|container_name|cpu.*|credential_spec|depends_on|deploy|develop|device.*|dns.*|dockerfile|domainname|driver_opts|entrypoint|env_file|environment|expose|external_links|extra_hosts|gpus|group_add|healthcheck|hostname|image|init|ipc|isolation|label_file|labels|links|log.*|mac_address|mem.*|models|net|network_mode|networks|oom_.*|pid|pids_limit|platform|ports|(post|pre)_st(art|op)|privileged|profiles|provider|pull_.*|read_only|restart|runtime|scale|secrets|security_opt|shm_size|stdin_open|stop_.*|storage_opt|sysctls|tmpfs|tty|ulimits|use_api_socket|user|userns_mode|uts|volume_driver|volumes|volumes_from|working_dir)$/
 
 /** Follows the services of a compose file, with its override file and its `.env`. */
 export function followCompose(docker: Docker, file: DeployFile): void {
@@ -24,13 +25,14 @@ export function followCompose(docker: Docker, file: DeployFile): void {
   if (compose['include'] !== undefined) deployment.findings.add('unread-part', [file.path], 'include')
   deployment.hasOutsiders = compose['include'] !== undefined || Object.values(networks).some((network) => Boolean(at(network, 'external')))
   // The first form of the file has its services at the top.
-  const written = Object.entries(fieldsOf(compose['services'] ?? compose)).filter(([, fields]) => fieldsOf(fields) === fields)
+  const written = Object.entries(fieldsOf(compose['services'] ?? compose)).filter(([, fields]) => (compose['services'] === undefined ? (at(fields, 'image') ?? at(fields, 'build')) !== undefined : fieldsOf(fields) === fields))
   const services = written.flatMap(([name, fields]) => copiesOf(serviceOf(deployment, { name, file, compose, variables }, fieldsOf(fields))))
   const isSharing = ({ fields }: Service): number => Number(textOf(fields['network_mode']).includes(':'))
   for (const service of services.toSorted((a, b) => isSharing(a) - isSharing(b))) {
     const place = docker.place(service)
     if (place.name === service.name) place.names.push(textOf(service.fields['x-service']))
     checkSubnets(service, networks)
+    checkNames(deployment, service, services, compose)
   }
   for (const [name = '', alias] of services.flatMap(({ fields }) => listOf(fields['links']).map((link) => textOf(link).split(':')))) {
     if (alias !== undefined) for (const place of deployment.places) if (place.names.includes(name)) place.names.push(alias)
@@ -92,6 +94,21 @@ function copiesOf(service: Service): Service[] {
   const count = Number(at(service.fields, 'deploy.replicas') ?? service.fields['scale'] ?? 1)
   if (!(count <= MOST_COPIES)) service.findings.add('unread-part', [service.name], 'deploy.replicas')
   return count > 1 && count <= MOST_COPIES ? Array.from({ length: count }, (_, index) => ({ ...service, name: `${service.name}-${index + 1}` })) : [service]
+}
+
+/** Compose starts nothing if any service has a key that it doesn't know, or names what the file doesn't declare. */
+function checkNames({ findings }: Deployment, { name, fields }: Service, services: readonly Service[], compose: Fields): void {
+  const keysOf = (value: unknown): string[] => [...listOf(value).map(textOf), ...Object.keys(fieldsOf(value))]
+  const undeclared = (key: string, names: readonly string[]): string[] => names.filter((each) => each !== 'default' && !isUnknown(each) && !Object.hasOwn(fieldsOf(compose[key]), each)).map((each) => `${key}: ${each}`)
+  const volumes = listOf(fields['volumes']).map(volumeOf).map(({ source }) => source).filter((source) => /^\w[\w.-]*$/.test(source))
+  const isWhole = compose['services'] !== undefined && compose['include'] === undefined
+  const isNamedTwice = fields['container_name'] !== undefined && services.some((other) => other.name !== name && other.fields['container_name'] === fields['container_name'] && other.fields['profiles'] === undefined)
+  const refused = [
+    ...Object.keys(fields).filter((key) => !SERVICE_KEY.test(key)),
+    ...(isWhole ? [...undeclared('networks', keysOf(fields['networks'])), ...undeclared('volumes', volumes), ...undeclared('services', keysOf(fields['depends_on']))] : []),
+    ...(isNamedTwice ? [`container_name: ${textOf(fields['container_name'])}`] : []),
+  ]
+  for (const key of refused) findings.add('refused-compose', [name], key)
 }
 
 function checkSubnets({ name, fields, findings }: Service, networks: Fields): void {

@@ -29,6 +29,7 @@ export interface Container {
 }
 
 const USUAL_PORTS = [6379, 26379]
+const WELL_KNOWN = /(^|\/)(nginx|httpd|haproxy|traefik|postgres|mysql|mariadb|mongo|rabbitmq|memcached|grafana|prometheus|node|python|php|ruby|golang|openjdk)(:|$)|insight|exporter|commander/
 
 /** Words in a script or Dockerfile that show that it starts a server or makes a cluster. */
 export const STARTS_SERVER = /(redis|valkey|redis-stack)-(server|sentinel)(?![-\w.])|docker[ \t]+run(?:.*\\\r?\n)*.*(redis|valkey)/
@@ -45,13 +46,14 @@ export function followContainer(deployment: Deployment, container: Container): M
   if (!machine.isInvolved && !seemsServer && !isServerImage(image)) {
     place.hasOthers = place.kind !== 'host' || hadOthers
     deployment.others.add(name)
+    if (isUnseen && !WELL_KNOWN.test(image.name)) deployment.unseenImages.set(name, image.name)
     return machine
   }
-  if (isUnseen) machine.findings.add('unknown-image', [name], image.name)
+  if (isUnseen && !container.findings.has('missing-file')) machine.findings.add('unknown-image', [name], image.name)
   if (!machine.isInvolved) place.hasOthers ||= machine.findings.all.length > 0
   if (!machine.isInvolved && machine.findings.all.length === 0) {
-    if (container.isSuspect && container.findings.all.length === 0) machine.findings.add('no-server-found', [name])
-    else deployment.others.add(name)
+    if (!container.isSuspect) deployment.others.add(name)
+    else if (container.findings.all.length === 0) machine.findings.add('no-server-found', [name])
   }
   if (machine.servers.length > 0 && !machine.isHeld && machine.servers.every(({ isWhole }) => isWhole)) machine.findings.add('container-ends', [name])
   checkProbes(deployment, container, machine)

@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import type { Machine, Programs } from '../machine.ts'
 import { serverPrograms } from '../programs/programs.ts'
 import type { Call, Status } from '../shell/call.ts'
@@ -35,6 +36,7 @@ function followDocker(docker: Docker, machine: Machine, call: Call): Status {
   if (words[0] === 'run' && isDocker && !isCompose) return run(docker, machine, call, values, rest)
   const inner = docker.machine(rest[0] ?? '')
   if (words[0] === 'inspect' && inner !== undefined && call.args.some((arg) => arg.includes('IPAddress'))) return print(call, `${inner.setup.place.ip}\n`)
+  if (words[0] === 'cp') return copyInto(docker, call, rest)
   if (words[0] !== 'exec' && words[0] !== 'run') return printUnknown(call)
   const command = rest.includes('--') && !isDocker ? rest.slice(rest.indexOf('--') + 1) : rest.slice(1)
   const host = inner ?? docker.deployment.servers.map(({ startedBy }) => docker.machine(startedBy ?? '')).find((each) => each !== undefined && isUnknown(rest[0] ?? '')) ?? machine
@@ -43,6 +45,13 @@ function followDocker(docker: Docker, machine: Machine, call: Call): Status {
   machine.isInvolved ||= docker.deployment.creations.length + docker.deployment.roleCommands.length > before
   if (machine.isInvolved && host !== machine) host.report()
   return status
+}
+
+function copyInto(docker: Docker, { files, scope }: Call, [source = '', target = '']: readonly string[]): Status {
+  const [name = '', path] = target.split(':')
+  const inner = docker.machine(name)?.files
+  if (inner !== undefined && path !== undefined) inner.copy(files, posix.resolve(scope.folder, source), posix.resolve('/', path, inner.hasFolder(posix.resolve('/', path)) ? posix.basename(source) : ''))
+  return true
 }
 
 function run(docker: Docker, machine: Machine, call: Call, values: (name: string) => string[], [image = '', ...command]: readonly string[]): Status {

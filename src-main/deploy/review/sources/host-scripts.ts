@@ -30,6 +30,15 @@ export function makesCluster(file: DeployFile): boolean {
   return MAKES_CLUSTER.test(commandsOf(file))
 }
 
+function calls(caller: DeployFile, { path }: DeployFile): boolean {
+  return caller.path !== path && caller.text.includes(posix.basename(path)) && commandsOf(caller).includes(posix.basename(path))
+}
+
+/** These scripts, and those that run them or read them in. */
+export function withCallers(scripts: readonly DeployFile[], called: readonly DeployFile[]): DeployFile[] {
+  return scripts.filter((script) => called.some((each) => each === script || calls(script, each)))
+}
+
 export function hostMachine(docker: Docker, name: string, folder: string, environment: ReadonlyMap<string, string> = new Map()): Machine {
   const { deployment } = docker
   return new Machine({
@@ -74,7 +83,8 @@ export function addMadeFiles(deployment: Deployment, scripts: readonly DeployFil
 /** Follows the scripts that no container and no other script runs. One in which nothing is found is not judged. */
 export function followScripts(docker: Docker, scripts: readonly DeployFile[]): void {
   const { deployment } = docker
-  const isCalled = ({ path }: DeployFile): number => Number(scripts.some((other) => other.path !== path && commandsOf(other).includes(posix.basename(path))))
+  const called = new Set(scripts.filter((script) => scripts.some((other) => calls(other, script))))
+  const isCalled = (script: DeployFile): number => Number(called.has(script))
   for (const script of scripts.toSorted((a, b) => isCalled(a) - isCalled(b) || Number(startsServers(b)) - Number(startsServers(a)))) {
     if (deployment.used.has(script.path)) continue
     const machine = follow(docker, script)
@@ -95,7 +105,8 @@ export function followUnits(docker: Docker, files: readonly DeployFile[]): void 
       const filled = (text: string): string => text.replace(/%[iI]/g, instance).replaceAll('%d', '/run/credentials').replaceAll('%S', '/var/lib').replaceAll('$$', '$')
       const environment = new Map(values('Environment').flatMap((line) => [...filled(line).matchAll(/(\w+)=([^ "]*)/g)].map(([, name, value]) => [name!, value!] as const)))
       const machine = hostMachine(docker, unit.path.replace('@', `@${instance}`), posix.resolve('/', filled(values('WorkingDirectory')[0] ?? '')), environment)
-      for (const command of [...values('ExecStartPre'), ...values('ExecStart')]) machine.follow(['sh', '-c', filled(command)])
+      for (const command of [...values('ExecStartPre'), ...values('ExecStart')]) machine.follow(['sh', '-c', filled(command.replace(/(?<= )\$\{\w+\}(?= |$)/g, '"$&"'))])
+      if (machine.isInvolved) docker.deployment.used.add(unit.path)
       if (machine.isInvolved) machine.report()
       else if (startsServers(unit)) docker.deployment.findings.add('no-server-found', [unit.path])
     }

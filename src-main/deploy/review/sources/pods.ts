@@ -1,8 +1,8 @@
 import { posix } from 'node:path'
 import type { Place } from '../deployment.ts'
-import { type Mount, Store } from '../file-tree.ts'
+import { isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'
-import { unknown } from '../unknown.ts'
+import { filled, unknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
 import { followContainer, MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
 import { type Docker, imageOrLocalBuild } from './services.ts'
@@ -18,6 +18,8 @@ export interface Pod {
   /** About its workload. They count if it is about Redis. */
   readonly findings: Findings
 }
+
+const CONTAINER_KEY = /^(name|image|imagePullPolicy|command|args|workingDir|ports|env|envFrom|resources|resizePolicy|restartPolicy.*|volumeMounts|volumeDevices|(liveness|readiness|startup)Probe|lifecycle|terminationMessage.*|securityContext|stdin|stdinOnce|tty)$/
 
 type Volume = Omit<Mount, 'target' | 'source'>
 
@@ -37,7 +39,7 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     const { environment, hasOtherVariables } = environmentOf(pod, container, objects)
     const [command, args] = ['command', 'args'].map((key) => (container[key] === undefined ? undefined : listOf(container[key]).map((word) => withReferences(textOf(word), environment))))
     const words = [...(command ?? image.entrypoint), ...(args ?? (command === undefined ? image.command : []))]
-    if ([...listOf(container['command']), ...listOf(container['args'])].some((word) => typeof word !== 'string')) findings.add('refused-manifest', [name], 'args: "…"')
+    for (const field of refusedFields(container, spec, words[0] ?? '')) findings.add('refused-manifest', [name], field)
     const mounts = mountsOf(container, volumes, (volume) => findings.add('refused-manifest', [name], `volumeMounts: ${volume}`))
     const hadOthers = place.hasOthers
     const machine = followContainer(docker.deployment, {
@@ -47,10 +49,20 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     })
     // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.
     if (first.includes(container) && (words.length === 0 || machine.findings.all.length > 0)) for (const { store } of mounts) store.unknownPlaces.push('/')
+    if (first.includes(container) && machine.files.reads.length > 0) docker.deployment.others.delete(name)
     if (first.includes(container)) place.hasOthers = hadOthers
     else if (machine.servers.length > 0 || docker.machine(place.name)?.setup.place !== place) docker.remember(place.name, machine)
     if (machine.servers.length > 0 && at(container, 'lifecycle.postStart') !== undefined) docker.deployment.findings.add('unread-part', [name], 'postStart')
   }
+}
+
+/** What the API server refuses in a container, or what keeps its program from being run. */
+function refusedFields(container: Fields, spec: Fields, program: string): string[] {
+  const texts = [...listOf(container['command']), ...listOf(container['args']), ...listOf(container['env']).map((variable) => at(variable, 'value') ?? '')]
+  const mount = listOf(container['volumeMounts']).find((each) => isWithin(program, posix.resolve('/', textOf(at(each, 'mountPath')))))
+  const configMap = at(listOf(spec['volumes']).find((volume) => mount !== undefined && at(volume, 'name') === at(mount, 'name')), 'configMap')
+  const mayRun = configMap === undefined || at(configMap, 'defaultMode') !== undefined || listOf(at(configMap, 'items')).some((item) => at(item, 'mode') !== undefined)
+  return [...Object.keys(container).filter((key) => !CONTAINER_KEY.test(key)), ...(texts.every((text) => typeof text === 'string') ? [] : ['command, args, env: 1 → "1"']), ...(mayRun ? [] : ['configMap.defaultMode: 0755'])]
 }
 
 /** A probe as a command. One that only connects is as good as a PING. */
@@ -81,7 +93,7 @@ function environmentOf({ place, labels }: Pod, container: Fields, objects: reado
     const [name, from] = [textOf(at(variable, 'name')), at(variable, 'valueFrom')]
     const [kind, reference] = at(from, 'secretKeyRef') === undefined ? (['ConfigMap', at(from, 'configMapKeyRef')] as const) : (['Secret', at(from, 'secretKeyRef')] as const)
     const [source, key] = [textOf(at(reference, 'name')), textOf(at(reference, 'key'))]
-    const referenced = ofPod.get(textOf(at(from, 'fieldRef.fieldPath'))) ?? entriesOf(objects, kind, source)?.get(key) ?? unknown(kind === 'Secret' ? `secret ${source} ${key}` : name)
+    const referenced = ofPod.get(textOf(at(from, 'fieldRef.fieldPath'))) ?? entriesOf(objects, kind, source)?.get(key) ?? (kind === 'Secret' && at(reference, 'optional') !== true ? filled : String)(unknown(reference === undefined ? name : `${source} ${key}`))
     environment.set(name, from === undefined ? withReferences(textOf(at(variable, 'value')), environment) : referenced)
   }
   return { environment, hasOtherVariables: sources.includes(undefined) }

@@ -66,7 +66,7 @@ export class Docker {
       environment: new Map([...environmentFiles.flatMap((file) => [...variablesOf(file?.text ?? '')]), ...environmentOf(fields['environment'], service.variables)]),
       hasOtherVariables: environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
       probes: [typeof test === 'string' ? ['sh', '-c', test] : listOf(test).map(textOf).flatMap((word) => (word === 'CMD-SHELL' ? ['sh', '-c'] : word === 'CMD' ? [] : word))],
-      isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)) || mounts.some(({ source }) => /(redis|valkey|sentinel)[^/]*\.conf$/.test(source) && image.family === 'other' && !/proxy|nginx/.test(image.name)),
+      isSuspect: findings.has('missing-file') || [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)) || mounts.some(({ source }) => /(redis|valkey|sentinel)[^/]*\.conf$/.test(source) && image.family === 'other' && !/proxy|nginx/.test(image.name)),
     })
     for (const each of [name, textOf(fields['container_name'])]) this.remember(each || name, machine)
   }
@@ -81,6 +81,7 @@ export class Docker {
       networks: new Map<string, string | undefined>(listed.length + mapped.length === 0 ? [['default', undefined]] : [...listed, ...mapped]),
       names: [name, ...[fields['container_name'], fields['hostname'], ...aliases].map(textOf).filter((each) => each !== '')],
       published: ports.flatMap(({ published }) => published ?? []),
+      profiles: listOf(fields['profiles']).join(),
       hasUnknownPorts: ports.some(({ published }) => published === undefined),
       extraHosts: [...listOf(fields['extra_hosts']).map((entry) => textOf(entry).split(/[:=]/)[0]!), ...Object.keys(fieldsOf(fields['extra_hosts']))],
     })

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest'
+import { edited, found, reviewOf } from './reviewing.ts'
+
+const PODS = 'cache-0,cache-1,cache-2'
+const good = { 'cache.yaml': `apiVersion: v1
+kind: ConfigMap
+metadata: { name: conf }
+data:
+  redis.conf: "cluster-enabled yes\\nport 7000"
+  start.sh: "#!/bin/sh\\nexec redis-server /conf/redis.conf \\"$@\\""
+---
+apiVersion: v1
+kind: Service
+metadata: { name: nodes }
+spec: { clusterIP: None, selector: { app: cache }, ports: [{ port: 7000 }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: clients }
+spec: { selector: { app: "cache" }, ports: [{ port: 6379, targetPort: 7000 }] }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: cache }
+spec:
+  serviceName: nodes
+  replicas: 3
+  selector: { matchLabels: { app: cache } }
+  volumeClaimTemplates: [{ metadata: { name: data } }]
+  template:
+    metadata: { labels: { app: cache } }
+    spec:
+      volumes: [{ name: conf, configMap: { name: conf, defaultMode: 0755 } }]
+      containers:
+        - name: redis
+          image: redis:7.2
+          command: [/conf/start.sh]
+          args: [--cluster-announce-ip, $(IP)]
+          env: [{ name: IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }]
+          readinessProbe: { tcpSocket: { port: 7000 } }
+          volumeMounts: [{ name: conf, mountPath: /conf }, { name: data, mountPath: /data }]
+---
+apiVersion: batch/v1
+kind: Job
+metadata: { name: create }
+spec:
+  template:
+    spec:
+      containers: [{ name: create, image: "redis:7.2", command: [bash, -c, "redis-cli --cluster create cache-{0..2}.nodes.default.svc.cluster.local:7000 --cluster-yes"] }]
+` }
+
+it('finds nothing wrong with a StatefulSet, its ConfigMap and a Job', () => {
+  expect(reviewOf(good)).toMatchObject({ kind: 'kubernetes', findings: [], shape: { primaries: 3, replicas: 0 }, nodes: [{ name: 'cache-0', port: 7000 }, {}, {}] })
+})
+
+it.each<[string, string, string[]]>([
+  ['apps/v1', 'apps/v1beta1', ['refused-manifest cache apiVersion: apps/v1beta1 → apps/v1']],
+  ['matchLabels: { app: cache }', 'matchLabels: { app: redis }', ['refused-manifest cache spec.selector']],
+  [', defaultMode: 0755', '', [`refused-manifest ${PODS} configMap.defaultMode: 0755`]],
+  ['$(IP)]', '$(IP), --hz, 10]', [`refused-manifest ${PODS} command, args, env: 1 → "1"`]],
+  ['port 7000', 'port 7000 # clients', ['refused-setting conf/redis.conf line 2, port: a comment must have a line of its own']],
+  [', targetPort: 7000', '', ['service-without-pods clients 6379 ≠ 7000']],
+  ['app: "cache"', 'app: "redis"', ['service-without-pods clients selector']],
+  ['tcpSocket: { port: 7000', 'tcpSocket: { port: 6379', [`probe-port ${PODS} 6379`]],
+  [', { name: data, mountPath: /data }', '', [`state-not-kept ${PODS} nodes.conf`]],
+  ['replicas: 3', 'replicas: 2', ['elsewhere create cache-2.nodes.default.svc.cluster.local:7000']],
+  ['status.podIP', 'status.hostIP', [`unknown-value ${PODS} cluster-announce-ip`]],
+  ['metadata: { name: conf }', 'metadata: { name: other }', [`missing-file ${PODS} /conf/start.sh`, ...[0, 1, 2].map((n) => `elsewhere create cache-${n}.nodes.default.svc.cluster.local:7000`)]],
+])('%j becomes %j', (from, to, findings) => expect(found(edited(good, 'cache.yaml', from, to))).toEqual(findings))

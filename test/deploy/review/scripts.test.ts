@@ -1,0 +1,105 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { found, reviewOf } from './reviewing.ts'
+import { SCRIPTS } from './shell-scripts.ts'
+
+const inContainer = (script: string, more: Record<string, string> = {}) => ({ 'compose.yaml': 'services: { a: { image: "redis:7.2", command: bash /in/go.sh, volumes: [".:/in"] } }', 'go.sh': script, ...more })
+const unjudged = (folder: Record<string, string>): string[] => reviewOf(folder).findings.filter(({ level }) => level === 'unjudged').map(({ code }) => code)
+
+it.each(SCRIPTS)('finds the ports in %j', (script, ports) => {
+  const { nodes, findings } = reviewOf(inContainer(`${script}\nwait`))
+  expect([nodes.map(({ port }) => port), findings.filter(({ level }) => level !== 'warning')]).toEqual([ports, []])
+})
+
+describe('a script that would not work', () => {
+  it.each([
+    ['redis-server --daemonize yes', 'container-ends a'],
+    ['redis-server & sleep 5', 'container-ends a'],
+    ['redis-server --port 1; redis-server --port 2', 'blocks-script a'],
+    ['redis-server --requirepass $NOT_SET --port 1', 'refused-setting a --requirepass: wrong number of arguments'],
+    ['P=1; echo \'port $P\' | envsubst > r.conf; redis-server r.conf', 'refused-setting /data/r.conf line 1, port: wrong number of arguments'],
+    ['sed -i s/a/b/ $NOT_SET; redis-server', 'failing-command a sed -i'],
+    ['redis-server --port 1 & redis-server --port 2', 'same-data-file a:1,a:2 /data/dump.rdb'],
+  ])('%s', (script, finding) => expect(found(inContainer(script))).toContain(finding))
+
+  it('with Windows line ends', () => {
+    expect(found({ 'Dockerfile': 'FROM redis\r\nCOPY go.sh /\r\nCMD ["/go.sh"]\r\n', 'go.sh': '#!/bin/sh\r\nredis-server\r\n' })).toContain('crlf-script Dockerfile go.sh')
+  })
+})
+
+describe('a Dockerfile', () => {
+  const built = (dockerfile: string) => ({ 'compose.yaml': 'services: { a: { build: { context: node, args: [PORT=7001] } } }', 'node/Dockerfile': dockerfile, 'node/redis.conf': 'port 7000\ncluster-enabled yes' })
+
+  it.each([
+    'FROM redis\nARG PORT\nCOPY redis.conf /etc/\nRUN sed -i "s/7000/$PORT/" \\\n # why\n /etc/redis.conf\nCMD /usr/local/bin/redis-server /etc/redis.conf',
+    'ARG TAG=7\nFROM redis:${TAG} AS base\nWORKDIR /app\nADD . .\nFROM base\nENV P 7001\nENTRYPOINT redis-server redis.conf --port $P',
+    'FROM alpine AS first\nCOPY *.conf /c/\nFROM valkey/valkey\nCOPY --from=first /c /c\nRUN <<END\necho >> /c/redis.conf\necho port 7001 >> /c/redis.conf\nEND\nCMD ["/c/redis.conf"]',
+  ])('is followed: %j', (dockerfile) => {
+    expect(reviewOf(built(dockerfile))).toMatchObject({ nodes: [{ port: 7001, role: 'cluster' }], findings: [{ code: 'not-created' }] })
+  })
+
+  it('that copies what is not there', () => expect(found(built('FROM redis\nCOPY other.conf /\nCMD ["/other.conf"]'))).toContain('missing-copy a node/other.conf'))
+})
+
+it('judges files as the script that makes them would write them', () => {
+  const files = { 'compose.yaml': 'services: { a: { image: redis, command: /c/redis.conf, volumes: ["./7000:/c"] } }', 'redis.tmpl': 'port ${PORT}\ncluster-enabled yes', 'make.sh': 'mkdir 7000; PORT=7000 envsubst < redis.tmpl > 7000/redis.conf' }
+  expect([reviewOf(files).nodes[0]!.port, found(files)]).toEqual([7000, ['made-by-script a make.sh', 'not-created']])
+})
+
+it('follows docker run and docker exec, also in a Makefile', () => {
+  const files = {
+    'up.sh': 'for n in 1 2 3; do docker run -d --name n$n --net lab redis:7 --cluster-enabled yes; done',
+    'Makefile': 'PORT := 6379\ncreate:\n\t@docker exec -it n1 redis-cli --cluster create n1:$(PORT) n2:$(PORT) \\\n\t  $$(docker inspect -f "{{.IPAddress}}" n3):$(PORT)\n',
+  }
+  expect(reviewOf(files)).toMatchObject({ findings: [], shape: { primaries: 3, replicas: 0 } })
+})
+
+describe('what is not understood is never passed as right', () => {
+  const GOOD = 'for p in 1 2 3; do mkdir $p; redis-server /in/redis.conf --port $p --dir $p & done\nredis-cli --cluster create 127.0.0.1:{1..3} --cluster-yes\nwait'
+  const conf = { 'redis.conf': 'cluster-enabled yes\n' }
+
+  it('while the same files without it are', () => expect(found(inContainer(GOOD, conf))).toEqual([]))
+
+  it.each([
+    ['python3 tune.py', 'unknown-command'],
+    ['perl -pi -e s/yes/no/ /in/redis.conf', 'unknown-value'],
+    ['sed -i 1d /in/redis.conf', 'unknown-value'],
+    ['/opt/setup.sh', 'no-such-file'],
+    ['echo "hz $(nproc)" >> /in/redis.conf', 'unknown-value'],
+    ['curl -s https://example.org/more >> /in/redis.conf', 'unknown-value'],
+    ['if nc -z other 1; then echo "hz 5" >> /in/redis.conf; fi', 'unknown-value'],
+    ['nc -z other 1 && sed -i s/yes/no/ /in/redis.conf', 'unknown-value'],
+    ['echo "loadmodule /m.so" >> /in/redis.conf', 'unread-part'],
+    ['redis-cli -p 1 config set hz 5', 'unread-part'],
+    ['select x in a; do :; done', 'unread-script'],
+  ])('in a script: %s', (line, code) => expect(reviewOf(inContainer(`${line}\n${GOOD}`, conf)).findings.map((finding) => finding.code)).toContain(code))
+
+  it.each<[Record<string, string>, string]>([
+    [{ 'old/redis.conf': 'port 1' }, 'unused-file'],
+    [{ 'compose.prod.yaml': 'services:\n  a: { image: redis }' }, 'other-deployment'],
+    [{ 'bare.sh': 'redis-server --port 9' }, 'other-deployment'],
+    [{ 'chart/templates/a.yaml': 'apiVersion: v1\nkind: Pod\nimage: {{ .Values.redis }}' }, 'template'],
+  ])('beside it: %j', (more, code) => expect(unjudged(inContainer(GOOD, { ...conf, ...more }))).toEqual([code]))
+
+  it.each([
+    ['services: { a: { image: acme/redis-ha } }', 'unknown-image'],
+    ['services: { a: { image: my-own } }', 'unknown-image'],
+    ['services: { a: { build: ../elsewhere } }', 'missing-file'],
+    ['include: [more.yaml]\nservices: {}', 'unread-part'],
+    ['apiVersion: acme/v1\nkind: RedisCluster', 'operator'],
+  ])('and is no error: %j', (text, code) => expect(reviewOf({ 'a.yaml': text }).findings).toMatchObject([{ code, level: 'unjudged' }]))
+
+  it.each(['f() { f; f; }; f', 'x=a; while :; do x=$x$x; done', 'echo {1..999}{1..999}', 'for a in $(seq 9999); do for b in $(seq 9999); do :; done; done', 'bash /in/go.sh', '$('.repeat(5000), 'echo aaaa | grep -E "(a*)*b"'])('past a limit (%#)', (script) => {
+    expect(unjudged(inContainer(`${script}\n${GOOD}`, conf))).toContain('unread-script')
+  })
+})
+
+it('ends with a review for any mix of a shell\'s words', () => {
+  const word = fc.constantFrom(...SCRIPTS.flatMap(([script]) => script.split(/(?=[ ;$"(){}\n])/)))
+  fc.assert(fc.property(fc.array(word, { maxLength: 25 }), (words) => reviewOf(inContainer(words.join(''))).kind === 'compose'), { numRuns: 500, seed: 1 })
+})
+
+it('shows no password', () => {
+  const review = reviewOf({ 'redis.conf': 'port 1\nrequirepass hunter2 x\nuser a on >hunter2 hunter2\nmasterauth "hunter2\n' })
+  expect([review.findings.length, JSON.stringify(review).includes('hunter2')]).toEqual([3, false])
+})
