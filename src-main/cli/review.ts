@@ -5,7 +5,7 @@ import { DeployRefusal } from '../deploy/blueprint.ts'
 import type { Review, ReviewedNode, ReviewFinding } from '../deploy/review/review-data.ts'
 import { reviewFiles } from '../deploy/review/review.ts'
 import { systemText } from '../explorer/connect-failure.ts'
-import { textOfFile, UnreadableText } from '../explorer/user-text.ts'
+import { encodingOfFile, textOfFile, UnreadableText } from '../explorer/user-text.ts'
 import { quietProgram, runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
 
@@ -73,10 +73,10 @@ function isReadable(path: string): boolean {
   }
 }
 
-/** Settings are ASCII, so a comment in an unknown code page does no harm. */
+/** Settings are ASCII, so a comment in an unknown code page does no harm. A byte-order mark does, and so it stays. */
 function textOf(bytes: Buffer): string {
   try {
-    return textOfFile(bytes)
+    return (encodingOfFile(bytes) !== 'utf-8' || bytes.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '') + textOfFile(bytes)
   } catch (error) {
     if (!(error instanceof UnreadableText)) throw error
     return bytes.toString('utf8')

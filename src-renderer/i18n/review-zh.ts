@@ -26,6 +26,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'no-nodes': () => '这些文件中没有找到 Redis 或 Valkey 服务器。',
   'unreadable': (why) => `无法读取：${inChinese(why)}。`,
   'odd-blank': (line) => `第 ${line} 行有不换行空格或全角空格，从网页复制的文本常有这种情况。只有普通空格才能分隔单词。`,
+  'file-encoding': () => 'Redis 和 Valkey 无法读取带 BOM、UTF-16 编码或只用 CR 换行的文件。请保存为普通的 UTF-8。',
   'refused-setting': (why) => `服务器将无法启动：${inChinese(why)}。`,
   'missing-mount': (path) => `挂载的 ${path} 不存在。Docker 会在该位置创建一个空文件夹，服务器读不到这个文件。`,
   'missing-copy': (path) => `Dockerfile 复制的 ${path} 不存在，镜像无法构建。`,

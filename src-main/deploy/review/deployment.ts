@@ -30,6 +30,8 @@ export interface Place {
   readonly routes: { readonly name: string; readonly port: number; readonly targetPort: number; readonly isExposed: boolean }[]
   /** The profiles of Compose in which alone it is started. */
   readonly profiles?: string
+  /** The address of its machine, where the files are for several. */
+  readonly machineIp?: string | undefined
   readonly namespace?: string | undefined
   /** Names that `extra_hosts` gives it for other machines. */
   readonly extraHosts: string[]
@@ -90,7 +92,7 @@ export interface RoleCommand {
 }
 
 /** Enough for the create script of the largest export, and a few seconds at most. */
-const MOST_STEPS = 600_000
+const MOST_STEPS = 400_000
 export const MOST_SERVERS = 5000
 
 /** All that the files would start. */

@@ -10,6 +10,8 @@ export interface StoredFile {
   readonly origin?: string | undefined
   /** The script that has to run before it exists. */
   readonly madeBy?: string | undefined
+  /** Whether it began with a byte-order mark, which is not in `text`. */
+  readonly hasMark?: boolean
 }
 
 /** The files of one machine, image or volume, as far as they are known. Paths are absolute. */
@@ -68,6 +70,7 @@ export class FileTree {
   readonly own: Store
   /** What has been read, and by which path of its store it was asked for. */
   readonly reads: { readonly file: StoredFile; readonly asked: string; readonly found: string }[] = []
+  writeCount = 0
   readonly #mounts: readonly Mount[]
 
   constructor(own: Store, mounts: readonly Mount[] = []) {
@@ -107,6 +110,7 @@ export class FileTree {
 
   write(path: string, text: string): void {
     const { store, path: stored } = this.locate(path)
+    this.writeCount++
     store.put(stored, { ...store.files.get(store.find(stored) ?? ''), text })
   }
 
@@ -130,6 +134,7 @@ export class FileTree {
   copy(from: FileTree, source: string, target: string): void {
     const { store, path } = this.locate(target)
     const file = from.read(source)
+    this.writeCount++
     if (file !== undefined) return store.put(path, file)
     const inside = from.#paths().filter((each) => isWithin(each, source) && from.has(each) === true)
     for (const each of inside) {

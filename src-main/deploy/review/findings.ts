@@ -7,6 +7,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'no-nodes': () => 'No Redis or Valkey server was found in these files.',
   'unreadable': (why) => `This cannot be read: ${why}.`,
   'odd-blank': (line) => `Line ${line} has a no-break or full-width space, as text from web pages often does. Only a plain space separates words.`,
+  'file-encoding': () => 'Redis and Valkey cannot read a file with a byte-order mark, in UTF-16, or with CR alone as its line end. Save it as plain UTF-8.',
   'refused-setting': (why) => `The server will not start: ${why}.`,
   'missing-mount': (path) => `${path} is mounted but does not exist. Docker would make an empty folder in its place, and the server would not get the file.`,
   'missing-copy': (path) => `The Dockerfile copies ${path}, which does not exist, so the image cannot be built.`,
@@ -16,14 +17,14 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'container-ends': () => 'The server goes into the background and nothing else keeps running, so the container ends at once. Set daemonize no, and start it without &.',
   'blocks-script': () => 'A server is started in the foreground, so the script never comes to the lines after it. Add & or daemonize yes.',
   'cluster-off': () => 'Cluster mode is off. Set cluster-enabled yes.',
-  'same-port': (port) => `Port ${port} of the machine is taken twice, so the second node will not start.`,
-  'same-address': (address) => `Several nodes have the address ${address}. Each needs its own.`,
-  'same-nodes-file': (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir or cluster-config-file.`,
   'bus-port-too-high': (port) => `The cluster bus would need port ${port}. Choose a port of 55535 or less, or set cluster-port.`,
   'bus-not-published': (port) => `The bus port ${port} is not published, but other nodes are sent to the host. Creating the cluster will wait for ever.`,
   'port-not-published': (port) => `Port ${port} is not published, but clients and replicas are sent to the host.`,
   'published-port-unused': (ports) => `Nothing listens on the port that is published (${ports}). Publish the server's port, or let it listen on this one.`,
   'announced-port': (ports) => `The announced port is not the published one (${ports}). Set cluster-announce-port and cluster-announce-bus-port to the ports of the host.`,
+  'same-port': (port) => `Port ${port} of the machine is taken twice, so the second node will not start.`,
+  'same-address': (address) => `Several nodes have the address ${address}. Each needs its own.`,
+  'same-nodes-file': (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir or cluster-config-file.`,
   'announces-loopback': (host) => `The node announces ${host}, which for every other container is that container itself. Announce an address of the host.`,
   'announces-nobody': (address) => `It announces ${address}, where the others do not find it. Announce the address and port on which it listens, or those that are published.`,
   'binds-loopback': (host) => `The node listens only on ${host}, where nobody else reaches it. Bind the address that it announces, or 0.0.0.0.`,
@@ -117,13 +118,18 @@ export class Findings {
     for (const { code, names, detail } of other.#found.values()) this.add(code, [...names], detail)
   }
 
+  get size(): number {
+    return this.#found.size
+  }
+
   has(...codes: readonly ReviewCode[]): boolean {
     return [...this.#found.values()].some(({ code }) => codes.includes(code))
   }
 
-  /** Problems first, then warnings, then what was not judged. */
+  /** Problems first, then warnings, then what was not judged, each in the order of its table. */
   get all(): ReviewFinding[] {
-    return LEVELS.flatMap(([level, wordings]) => [...this.#found.values()].filter(({ code }) => code in wordings).map(({ code, detail, names }) => {
+    const byCode = Map.groupBy(this.#found.values(), ({ code }) => code)
+    return LEVELS.flatMap(([level, wordings]) => Object.keys(wordings).flatMap((code) => byCode.get(code as ReviewCode) ?? []).map(({ code, detail, names }) => {
       const shown = printable(detail)
       return { code, detail: shown, names: [...names].map(printable), level, text: (wordings as Wordings<ReviewCode>)[code](shown) }
     }))

@@ -44,6 +44,7 @@ export class Machine implements System {
   readonly servers: Server[] = []
   /** The ports of its own place that its commands ask. */
   readonly askedPorts: number[] = []
+  askedCount = 0
   /** Whether it starts a server or gives one its role. */
   isInvolved = false
   /** Whether something keeps it from ending after its last server has gone into the background. */
@@ -89,11 +90,17 @@ export class Machine implements System {
   notFollowed(script: string, why: string): void {
     this.findings.add('unread-script', [this.setup.name], `${shownPath(script)}: ${why}`)
     this.files.doubt('/')
+    this.setup.place.hasOthers = true
     this.keepsRunning()
   }
 
   mistake(code: 'crlf-script' | 'failing-command', detail: string): void {
     if (this.setup.image !== undefined) this.findings.add(code, [this.setup.name], detail)
+  }
+
+  get progress(): System['progress'] {
+    const { servers, creations, roleCommands, places } = this.setup.deployment
+    return { found: servers.length + creations.length + roleCommands.length + places.length + this.findings.size + this.files.writeCount, asked: this.askedCount }
   }
 
   keepsRunning(): void {

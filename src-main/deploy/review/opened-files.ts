@@ -7,6 +7,8 @@ export const OPENED = '/opened'
 
 /** The user's machine: the opened files, and what its scripts would add. */
 export class OpenedFiles extends Store {
+  /** The folder of the file that is being followed. Of several files that end alike, the one nearest to it is meant. */
+  near = OPENED
   readonly #wouldBeOpened: ((path: string) => boolean) | undefined
 
   /** @param wouldBeOpened for a whole folder: whether a file with this path would be among the files if it existed */
@@ -14,7 +16,7 @@ export class OpenedFiles extends Store {
     super('', (path) => isWithin(path, OPENED) && wouldBeOpened?.(shownPath(path)) === true)
     this.#wouldBeOpened = wouldBeOpened
     this.addFolder(OPENED)
-    for (const { path, text } of files) this.put(openedPath(path), { text, origin: path })
+    for (const { path, text } of files) this.put(openedPath(path), { text: withoutMark(text), origin: path, hasMark: text !== withoutMark(text) })
   }
 
   /** Files name each other by paths of the machine that they were written for. Such a path stands for the opened file that ends most like it. */
@@ -26,9 +28,16 @@ export class OpenedFiles extends Store {
     for (let first = 1; first < parts.length; first++) {
       const end = `/${parts.slice(first).join('/')}`
       const found = named.filter((each) => each.endsWith(end))
-      if (found.length > 0) return found.find((each) => each === OPENED + end) ?? (found.length === 1 ? found[0] : undefined)
+      if (found.length > 0) return found.find((each) => each === OPENED + end) ?? this.#nearest(found)
     }
     return undefined
+  }
+
+  #nearest(paths: readonly string[]): string | undefined {
+    let folder = this.near
+    while (!paths.some((path) => isWithin(path, folder))) folder = posix.dirname(folder)
+    const inside = paths.filter((path) => isWithin(path, folder))
+    return inside.length === 1 ? inside[0] : undefined
   }
 
   /** For reading a script without keeping what it would change. */
@@ -38,6 +47,10 @@ export class OpenedFiles extends Store {
     for (const folder of this.folders) copy.folders.add(folder)
     return copy
   }
+}
+
+export function withoutMark(text: string): string {
+  return text.replace(/^\ufeff/, '')
 }
 
 export function openedPath(path: string): string {

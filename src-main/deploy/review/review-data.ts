@@ -2,7 +2,7 @@
 
 /** The deployment won't start or form, or clients won't reach it. */
 export type ProblemCode =
-  | 'no-nodes' | 'unreadable' | 'odd-blank' | 'refused-setting' | 'missing-mount' | 'missing-copy' | 'no-such-file' | 'image-variable' | 'crlf-script' | 'container-ends' | 'blocks-script'
+  | 'no-nodes' | 'unreadable' | 'odd-blank' | 'file-encoding' | 'refused-setting' | 'missing-mount' | 'missing-copy' | 'no-such-file' | 'image-variable' | 'crlf-script' | 'container-ends' | 'blocks-script'
   | 'cluster-off' | 'same-port' | 'same-address' | 'same-nodes-file' | 'bus-port-too-high' | 'bus-not-published' | 'port-not-published' | 'published-port-unused' | 'announced-port'
   | 'announces-loopback' | 'announces-nobody' | 'binds-loopback' | 'binds-foreign' | 'protected-mode' | 'no-common-network' | 'outside-subnet' | 'no-masterauth' | 'wrong-password'
   | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'

@@ -5,7 +5,7 @@ import { checkReplication } from './checks/replication.ts'
 import { checkServers } from './checks/servers.ts'
 import { Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from './deployment.ts'
 import { printable } from './findings.ts'
-import { OpenedFiles, openedPath, shownPath } from './opened-files.ts'
+import { OpenedFiles, openedPath, shownPath, withoutMark } from './opened-files.ts'
 import type { Review, ReviewedNode } from './review-data.ts'
 import { followCompose } from './sources/compose.ts'
 import { followConfFiles, isServerConf, isTemplate } from './sources/conf-files.ts'
@@ -29,11 +29,11 @@ const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insig
 
 /** Says what these files would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. */
 export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened }: ReviewOptions = {}): Review {
-  const files = given.map(({ path, text }) => ({ path: posix.normalize(path), text: text.replace(/^\ufeff/, '') }))
+  const files = given.map(({ path, text }) => ({ path, text: withoutMark(text) }))
   const chosen = files.filter(({ path }) => entry === undefined || path === entry)
   const states = chosen.filter(isNodesConf)
   if (states.length > 0 && !chosen.some((file) => !states.includes(file) && (isServerConf(file) || isCompose(file) || isManifest(file) || startsServers(file)))) return reviewNodesConf(states)
-  const deployment = new Deployment(new OpenedFiles(files, wouldBeOpened))
+  const deployment = new Deployment(new OpenedFiles(given, wouldBeOpened))
   const kind = followWithinLimits(deployment, files, chosen)
   nameServers(deployment.servers)
   checkServers(deployment)
@@ -68,7 +68,7 @@ function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly D
   const manifests = chosen.filter((file) => isManifest(file) && !isHelmTemplate(file))
   addMadeFiles(deployment, scripts)
   if (composeFile !== undefined || manifests.some(({ text }) => ABOUT_SERVERS.test(text))) {
-    if (composeFile !== undefined) followCompose(docker, composeFile)
+    if (composeFile !== undefined) followMachines(docker, composeFile, chosen)
     else followManifests(docker, manifests, files.filter((file) => isManifest(file) && !chosen.includes(file)))
     // Beside one of several compose files, a script may be meant for another.
     if (deployment.creations.length === 0 && deployment.servers.some(isClustered)) followScripts(docker, creators.filter((script) => isNear(script, composeFile)))
@@ -83,6 +83,13 @@ function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly D
   else if (deployment.servers.length === 0) followConfFiles(docker, confFilesIn(deployment, chosen))
   if (deployment.servers.some(isClustered) || chosen.length === 1) followScripts(docker, chosen.filter((file) => creators.includes(file)))
   return dockerfile === undefined ? 'redis-conf' : 'dockerfile'
+}
+
+/** Folders that are named by addresses hold one compose file for each machine. */
+function followMachines(docker: Docker, composeFile: DeployFile, files: readonly DeployFile[]): void {
+  const address = /(?<=^|\/)\d+(\.\d+){3}(?=\/)/
+  const all = files.filter(({ path }) => path.replace(address, '') === composeFile.path.replace(address, ''))
+  for (const file of all) followCompose(all.length === 1 ? docker : new Docker(docker.deployment, address.exec(file.path)?.[0]), file)
 }
 
 function isNear({ path }: DeployFile, composeFile: DeployFile | undefined): boolean {

@@ -16,12 +16,19 @@
 
   const pathOf = (file: File) => file.webkitRelativePath.replace(/^[^/]*\//, '') || file.name
 
+  /** A byte-order mark stays, because a server refuses a file that has one. */
+  async function textOf(file: File): Promise<string> {
+    const [first] = new Uint8Array(await file.slice(0, 1).arrayBuffer())
+    const content = await readTextFile(file)
+    return first !== undefined && first >= 0xef && content.charCodeAt(0) < 0x80 ? `\ufeff${content}` : content
+  }
+
   async function open(name: string, files: readonly File[], isFolder = false) {
     if (files.length > MOST_REVIEWED.files || files.reduce((sum, { size }) => sum + size, 0) > MOST_REVIEWED.chars) {
       review.shown = { name, result: { ok: false, code: 'REFUSED', message: text.tooLarge } }
       return
     }
-    await review.show(name, await Promise.all(files.map(async (file) => ({ path: pathOf(file), text: await readTextFile(file) }))), isFolder)
+    await review.show(name, await Promise.all(files.map(async (file) => ({ path: pathOf(file), text: await textOf(file) }))), isFolder)
   }
 
   function openFolder(all: readonly File[]) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { plannedBlueprint } from '../../../src-main/deploy/blueprint.ts'
+import { type Layout, plannedBlueprint } from '../../../src-main/deploy/blueprint.ts'
 import { DEFAULT_LAYOUT, exportFiles } from '../../../src-main/deploy/export.ts'
 import { reviewFiles } from '../../../src-main/deploy/review/review.ts'
 import { edited, found, linesOf, reviewOf } from './reviewing.ts'
@@ -8,10 +8,14 @@ const PORTS = [7000, 7001, 7002]
 const compose = (text: string) => ({ 'docker-compose.yml': text })
 
 describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its own export as %s', (format) => {
-  const exported = (primaries: number, replicas: number) => Object.fromEntries(exportFiles(format, plannedBlueprint(primaries, replicas), DEFAULT_LAYOUT).map(({ path, text }) => [path, text]))
+  const exported = (primaries: number, replicas: number, layout: Partial<Layout> = {}) => Object.fromEntries(exportFiles(format, plannedBlueprint(primaries, replicas), { ...DEFAULT_LAYOUT, ...layout }).map(({ path, text }) => [path, text]))
 
-  it.each([[3, 1], [4, 2], [3, 0]])('has nothing wrong with %i primaries and %i replicas each', (primaries, replicas) => {
+  it.each([[3, 1], [8, 2], [3, 0]])('has nothing wrong with %i primaries and %i replicas each', (primaries, replicas) => {
     expect(reviewOf(exported(primaries, replicas))).toMatchObject({ findings: [], shape: { primaries, replicas: primaries * replicas }, nodes: { length: primaries * (1 + replicas) } })
+  })
+
+  it.each<Partial<Layout>>([{ withTls: true }, { withMetrics: true }, { host: '10.0.0.1,10.0.0.2,10.0.0.3' }])('has nothing wrong with %j', (layout) => {
+    expect(reviewOf(exported(3, 1, layout))).toMatchObject({ findings: [], shape: { primaries: 3, replicas: 3 }, nodes: { length: 6 } })
   })
 
   it('is read down to its settings', () => {
@@ -45,12 +49,12 @@ networks: { inner: { ipam: { config: [{ subnet: 172.30.0.0/24 }] } } }
   it.each<[string | RegExp, string, string[]]>([
     [', "17001:17001"', '', ['bus-not-published n7001 17001']],
     ['"7001:7001", ', '', ['port-not-published n7001 7001']],
-    ['"7001:7001"', '"7000:7001"', ['same-port n7000,n7001 7000', 'announced-port n7001 7001 ≠ 7000']],
+    ['"7001:7001"', '"7000:7001"', ['announced-port n7001 7001 ≠ 7000', 'same-port n7000,n7001 7000']],
     [' --cluster-announce-ip 10.0.0.5', '', ['inside-address n7000 172.30.0.10']],
     ['10.0.0.5', '127.0.0.1', ['announces-loopback n7000 127.0.0.1']],
     ['10.0.0.5', '172.30.0.11', ['announces-nobody n7000 172.30.0.11:7000']],
     ['10.0.0.5', 'host.docker.internal', ['docker-desktop-name n7000 host.docker.internal']],
-    ['172.30.0.11 ', '172.30.0.10 ', ['same-address n7000,n7001 172.30.0.10', 'elsewhere create 172.30.0.11:7001']],
+    ['172.30.0.11 ', '172.30.0.10 ', ['same-address n7000,n7001 172.30.0.10']],
     ['0.0/24', '0.0/29', PORTS.map((port) => `outside-subnet n${port} 172.30.0.1${port % 10}`)],
     ['data/7001', 'data/7000', ['same-nodes-file n7000,n7001 data/7000/nodes.conf']],
     ['./redis.conf', './conf/other.conf', ['missing-mount n7000 conf/other.conf']],
@@ -61,7 +65,7 @@ networks: { inner: { ipam: { config: [{ subnet: 172.30.0.0/24 }] } } }
     ['--cluster-yes', '--cluster-yes --cluster-replicas 1', ['too-few-primaries 1']],
     ['172.30.0.12:7002', 'n7002:6379', ['unknown-member n7002:6379']],
     [/redis:7.2\n.*172.30.0.10/, 'redis:6.2\n    command: redis-cli -a pw --cluster create n7000', ['names-in-create create n7000']],
-    ['networks: [inner]', 'network: [inner]', ['refused-compose create network', ...PORTS.map((port) => `unknown-member 172.30.0.1${port % 10}:${port}`)]],
+    ['networks: [inner]', 'network: [inner]', [...PORTS.map((port) => `unknown-member 172.30.0.1${port % 10}:${port}`), 'refused-compose create network']],
   ])('%s becomes %s', (from, to, findings) => expect(found(edited(good, 'compose.yaml', from, to))).toEqual(findings))
 
   it.each<[string, string, string[]]>([

@@ -36,7 +36,7 @@ describe('a primary with a replica and three sentinels', () => {
     ['compose.yaml', '6379 --requirepass pw --masterauth pw', '6379 --requirepass pw', ['no-masterauth copy']],
     ['compose.yaml', ' --masterauth pw', '', ['no-masterauth-after-failover main']],
     ['compose.yaml', '--replicaof main', '--replicaof master', ['unknown-primary copy master:6379']],
-    ['compose.yaml', '--replicaof main 6379 ', '', ['no-replica main', 'standalone copy']],
+    ['compose.yaml', '--replicaof main 6379 ', '', ['standalone copy', 'no-replica main']],
   ])('in %s, %j becomes %j', (path, from, to, findings) => expect(found(edited(good, path, from, to))).toEqual(findings))
 })
 
@@ -51,5 +51,5 @@ it('knows Bitnami\'s replicas and sentinels', () => {
 
 it('does not take files for several machines for a clash of ports', () => {
   const common = 'port 6379\nrequirepass x\nmasterauth x\n'
-  expect(found({ 'main/redis.conf': common, 'copy/redis.conf': `${common}replicaof 10.0.0.1 6379` })).toEqual(['which-machine main/redis.conf,copy/redis.conf 6379', 'elsewhere copy/redis.conf 10.0.0.1:6379'])
+  expect(found({ 'main/redis.conf': common, 'copy/redis.conf': `${common}replicaof 10.0.0.1 6379` })).toEqual(['elsewhere copy/redis.conf 10.0.0.1:6379', 'which-machine main/redis.conf,copy/redis.conf 6379'])
 })

@@ -43,7 +43,7 @@ describe('a Dockerfile', () => {
 
 it('judges files as the script that makes them would write them', () => {
   const files = { 'compose.yaml': 'services: { a: { image: redis, command: /c/redis.conf, volumes: ["./7000:/c"] } }', 'redis.tmpl': 'port ${PORT}\ncluster-enabled yes', 'make.sh': 'mkdir 7000; PORT=7000 envsubst < redis.tmpl > 7000/redis.conf' }
-  expect([reviewOf(files).nodes[0]!.port, found(files)]).toEqual([7000, ['made-by-script a make.sh', 'not-created']])
+  expect([reviewOf(files).nodes[0]!.port, found(files)]).toEqual([7000, ['not-created', 'made-by-script a make.sh']])
 })
 
 it('follows docker run and docker exec, also in a Makefile', () => {
@@ -89,7 +89,7 @@ describe('what is not understood is never passed as right', () => {
     ['apiVersion: acme/v1\nkind: RedisCluster', 'operator'],
   ])('and is no error: %j', (text, code) => expect(reviewOf({ 'a.yaml': text }).findings).toMatchObject([{ code, level: 'unjudged' }]))
 
-  it.each(['f() { f; f; }; f', 'x=a; while :; do x=$x$x; done', 'echo {1..999}{1..999}', 'for a in $(seq 9999); do for b in $(seq 9999); do :; done; done', 'bash /in/go.sh', '$('.repeat(5000), 'echo aaaa | grep -E "(a*)*b"'])('past a limit (%#)', (script) => {
+  it.each(['f() { f; f; }; f', 'x=a; while :; do x=$x$x; done', 'echo {1..999}{1..999}', 'all=$(seq 9999); for a in $all; do : $all; done', 'bash /in/go.sh', '$('.repeat(5000), 'echo aaaa | grep -E "(a*)*b"'])('past a limit (%#)', (script) => {
     expect(unjudged(inContainer(`${script}\n${GOOD}`, conf))).toContain('unread-script')
   })
 })

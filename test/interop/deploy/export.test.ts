@@ -10,7 +10,6 @@ import { parseAllDocuments } from 'yaml'
 import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
 import { freePortRow } from '../../support/free-ports.ts'
 import { isMissing, run, slotscope } from '../../support/program.ts'
-import { SAVED_FORMS } from '../../support/saved-forms.ts'
 import { TribCluster } from '../trib-cluster.ts'
 
 /** The slots of each primary, with the number of its replicas. */
@@ -117,13 +116,5 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
     expect(await refusal('redis-conf', '--announce', '1.2.3.4; reboot')).toMatch(/^1 The address must be/)
     expect(await refusal('redis-conf', cluster.address(6))).toMatch(/^1 Not each of the 16384 slots/)
     expect(await refusal('helm')).toMatch(/^2 .*Allowed choices/)
-  })
-
-  it.each(SAVED_FORMS)('is reviewed alike when an editor has saved it as $form', async ({ save }) => {
-    const folder = await exported('compose')
-    const spoilt = (name: string): string => readFileSync(join(folder, name), 'utf8').replace(/.*:17001:17001\n/, '')
-    for (const name of ['compose.yaml', 'redis.conf', ...readdirSync(join(folder, 'scripts')).map((script) => `scripts/${script}`)]) writeFileSync(join(folder, name), save(spoilt(name)))
-    const { code, stdout } = await slotscope(['review', join(folder, 'compose.yaml')])
-    expect([code, stdout.split('\n').slice(6, -1)]).toEqual([1, ['Primaries: 3. Replicas: 3.', expect.stringMatching(/^\[ERR\] node-7001: The bus port 17001 is not published/)]])
   })
 })

@@ -75,7 +75,7 @@ function onHost(deployment: Deployment, host: string, port: number): Reached {
   const direct = servers.filter((server) => server.place.kind === 'host' && portsOf(server).clientPorts.includes(port))
   const found = direct.find((server) => machineOf(server) === host) ?? (direct.filter(fits).length === 1 ? direct.find(fits) : undefined)
   if (found !== undefined) return found
-  const published = places.flatMap((place) => place.published.filter(({ hostPort }) => hostPort === port).map((each) => inPlace(deployment, place, each.port)))
+  const published = places.filter(({ machineIp }) => machineIp === undefined || machineIp === host || isIP(host) === 0).flatMap((place) => place.published.filter(({ hostPort }) => hostPort === port).map((each) => inPlace(deployment, place, each.port)))
   // Docker deals out addresses of this block, so it may be a container's.
   const mayBeContainer = /^172\.(1[6-9]|2\d|3[01])\./.test(host) && places.some(({ ip }) => isStandIn(ip)) && !servers.some((server) => machineOf(server) === host)
   if (published.length > 0 && !mayBeContainer) return best(published, 'nobody')
@@ -97,8 +97,8 @@ export function serverAt(deployment: Deployment, from: { readonly name: string; 
   if (isUnknown(address)) {
     if (missing === 'unknown-member') deployment.findings.addUnknown(from.name, '--cluster create', address)
   } else if (found === 'unknown') {
-    // A server that is not known as a whole has been reported, and may be the one.
-    if (deployment.servers.every(({ isWhole }) => isWhole)) deployment.findings.add('elsewhere', [from.name], address)
+    // A server that is not known as a whole, or has another's address, has been reported, and may be the one.
+    if (deployment.servers.every(({ isWhole }) => isWhole) && !deployment.findings.has('same-address')) deployment.findings.add('elsewhere', [from.name], address)
   } else deployment.findings.add(missing, missing === 'unknown-member' ? [] : [from.name], address)
   return undefined
 }

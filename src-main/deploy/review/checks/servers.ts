@@ -63,7 +63,7 @@ function checkPublished({ servers, findings }: Deployment, place: Place): void {
 
 function checkPorts({ servers, places, findings, host: theHost }: Deployment): void {
   const taken = [
-    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp, port: hostPort, name: place.name, isStarted: true, profiles: place.profiles }))),
+    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp || (place.machineIp ?? ''), port: hostPort, name: place.name, isStarted: true, profiles: place.profiles }))),
     ...servers.flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined, profiles: undefined }))),
   ]
   for (const same of Map.groupBy(taken.filter(({ port }) => port > 0), ({ place, port }) => `${place.name} ${port}`).values()) {

@@ -11,6 +11,7 @@ const TAKES_VALUE = /^(-[hpasunrid]|--(user|pass|cacert|cacertdir|cert|key|sni|(
 /** `redis-cli`, `redis-trib.rb` and `slotscope trib`: the commands that make a cluster or give a node its role. */
 export function followClient(machine: Machine, call: Call): Status {
   const { deployment, name: by, place } = machine.setup
+  machine.askedCount++
   const options = new Map<string, string>()
   const operands: string[] = []
   for (let at = 0; at < call.args.length; at++) {

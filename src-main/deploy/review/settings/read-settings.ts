@@ -88,6 +88,7 @@ class FileReader {
 
   file(path: string): void {
     const file = this.#start.files.read(path)
+    if (file?.origin !== undefined && (file.hasMark === true || /\r[^\n]/.test(file.text) && !file.text.includes('\n'))) this.#start.findings.add('file-encoding', [file.origin])
     if (++this.#fileCount > MOST_INCLUDES) this.#start.findings.add('unread-part', [this.#start.name], 'include')
     else if (file === undefined) reportAbsent(path, this.#start)
     else return this.text(file.text, file.origin ?? shownPath(path), true)

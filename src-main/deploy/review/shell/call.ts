@@ -17,6 +17,8 @@ export interface Context {
   readonly isCertain: boolean
   /** The same for the conditions that were met since `output` was opened. */
   readonly isOutputCertain: boolean
+  /** False if `output` only goes to a terminal or a log. */
+  readonly isOutputUsed: boolean
   readonly isBackground: boolean
   /** Where the first command began, which for `docker exec` is not where this one runs. */
   readonly startedIn: System
@@ -47,6 +49,8 @@ export interface System {
   mistake(code: 'crlf-script' | 'failing-command', detail: string): void
   /** The script doesn't end by itself. */
   keepsRunning(): void
+  /** How many things it has found so far, and how often a server has been asked something. */
+  readonly progress: { readonly found: number; readonly asked: number }
   /** Counts one command against the limit of the whole review. @throws NotFollowed */
   spend(steps: number): void
 }

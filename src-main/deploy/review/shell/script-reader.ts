@@ -16,12 +16,14 @@ type Jump = 'exit' | 'return' | 'break' | 'continue'
 
 const MOST_DEPTH = 300
 const MOST_ROUNDS = 1000
+/** A loop that has only asked servers so many times in a row is waiting for them. Scripts do that for each pair of nodes. */
+const MOST_IDLE_ROUNDS = 10
 const SHELL = /^(ba|a|da|z)?sh$/
 /** Programs that run the rest of their words, and the number of their own operands. */
 const WRAPPERS: ReadonlyMap<string, number> = new Map([['sudo', 0], ['nohup', 0], ['env', 0], ['time', 0], ['tini', 0], ['dumb-init', 0], ['setsid', 0], ['command', 0], ['gosu', 1], ['su-exec', 1], ['timeout', 1]])
 
 export function topContext(startedIn: System): Context {
-  return { input: undefined, output: { text: '' }, isCertain: true, isOutputCertain: true, isBackground: false, startedIn }
+  return { input: undefined, output: { text: '' }, isCertain: true, isOutputCertain: true, isOutputUsed: false, isBackground: false, startedIn }
 }
 
 /**
@@ -55,7 +57,7 @@ export class ScriptReader implements Expanding {
 
   outputOf(command: Command): string {
     const output = { text: '' }
-    this.#lastStatus = this.#subshell(command, { ...this.#context, output, isOutputCertain: true, isBackground: false })
+    this.#lastStatus = this.#subshell(command, { ...this.#context, output, isOutputCertain: true, isOutputUsed: true, isBackground: false })
     return output.text
   }
 
@@ -124,7 +126,7 @@ export class ScriptReader implements Expanding {
     let input = context.input
     for (const command of commands.slice(0, -1)) {
       const output = { text: '' }
-      this.#subshell(command, { ...context, input, output, isOutputCertain: true })
+      this.#subshell(command, { ...context, input, output, isOutputCertain: true, isOutputUsed: true })
       input = output
     }
     return this.#subshell(commands.at(-1)!, { ...context, input })
@@ -193,9 +195,12 @@ export class ScriptReader implements Expanding {
 
   #for({ name, words, body }: Of<'for'>, context: Context): Status {
     const values = fieldsOfWords(words, this)
-    for (const value of values) {
-      this.scope.set(name, value)
+    const stateOf = (): string => JSON.stringify([this.#system.progress.found, context.isOutputUsed && context.output.text.length, ...[...this.scope.variables].filter(([each, list]) => each !== name && each !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)))])
+    for (let [at, idleRounds] = [0, 0]; at < values.length && idleRounds < MOST_IDLE_ROUNDS; at++) {
+      const [before, asked] = [values.length > MOST_IDLE_ROUNDS ? stateOf() : '', this.#system.progress.asked]
+      this.scope.set(name, values[at]!)
       if (!this.#round(body, context)) break
+      idleRounds = this.#system.progress.asked > asked && before === stateOf() ? idleRounds + 1 : 0
     }
     return true
   }
@@ -218,7 +223,7 @@ export class ScriptReader implements Expanding {
       else if (/^[1&]?>/.test(operator)) written = { path: operator.endsWith('&') ? '/dev/stderr' : posix.resolve(this.scope.folder, text), isAppend: operator.endsWith('>>'), output: { text: '' } }
     }
     if (written === undefined) return this.#run(body, { ...context, input })
-    const status = this.#run(body, { ...context, input, output: written.output, isOutputCertain: true })
+    const status = this.#run(body, { ...context, input, output: written.output, isOutputCertain: true, isOutputUsed: true })
     writeTo(place, written.path, written.output.text, written.isAppend)
     return status
   }
@@ -267,7 +272,6 @@ export class ScriptReader implements Expanding {
     const known = BUILTINS.get(program) ?? TEXT_TOOLS.get(name) ?? FILE_TOOLS.get(name) ?? (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
     if (known !== undefined) return known(call)
     const isScript = path !== undefined && !/^#!(?!.*\b(ba|a|da|z)?sh\b)/.test(this.#system.files.textOf(path))
-    if (isScript && /^#!.*\r\n/.test(this.#system.files.textOf(path))) this.#system.mistake('crlf-script', this.#system.files.read(path)?.origin ?? path)
     return isScript ? this.#script(path, args, context) : this.#system.otherProgram(call)
   }
 
@@ -344,6 +348,7 @@ export class ScriptReader implements Expanding {
   #script(path: string, args: readonly string[], context: Context): Status {
     const file = this.#system.files.read(posix.resolve(this.scope.folder, path))
     if (file === undefined) return this.#system.otherProgram(this.#callOf(path.includes('/') ? path : `./${path}`, args, context))
+    if (/\r/.test(file.text.slice(0, file.text.indexOf('\n') + 1 || undefined))) this.#system.mistake('crlf-script', file.origin ?? path)
     return this.#guarded(file.origin ?? path, () => this.#process(file.text, path, args, context))
   }
 

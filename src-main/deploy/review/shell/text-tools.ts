@@ -8,8 +8,8 @@ import { unescaped } from './word-parser.ts'
 
 /* The tools with which scripts make configuration files and lists of addresses. What a tool can't tell, it prints as unknown. */
 
-export function print({ output, isOutputCertain }: Pick<Call, 'output' | 'isOutputCertain'>, text: string): true {
-  output.text = bounded(output.text + (isOutputCertain ? text : text.replace(/^(?=.)/gm, PERHAPS)))
+export function print({ output, isOutputCertain, isOutputUsed }: Pick<Call, 'output' | 'isOutputCertain' | 'isOutputUsed'>, text: string): true {
+  if (isOutputUsed) output.text = bounded(output.text + (isOutputCertain ? text : text.replace(/^(?=.)/gm, PERHAPS)))
   return true
 }
 

@@ -23,7 +23,8 @@ export function followCompose(docker: Docker, file: DeployFile): void {
   const variables = new Map([['PWD', folder], ...variablesOf(deployment.opened.files.get(posix.join(folder, '.env'))?.text ?? '')])
   const networks = fieldsOf(withVariables(compose['networks'], variables, unsetVariable))
   if (compose['include'] !== undefined) deployment.findings.add('unread-part', [file.path], 'include')
-  deployment.hasOutsiders = compose['include'] !== undefined || Object.values(networks).some((network) => Boolean(at(network, 'external')))
+  deployment.opened.near = folder
+  deployment.hasOutsiders ||= compose['include'] !== undefined || Object.values(networks).some((network) => Boolean(at(network, 'external')))
   // The first form of the file has its services at the top.
   const written = Object.entries(fieldsOf(compose['services'] ?? compose)).filter(([, fields]) => (compose['services'] === undefined ? (at(fields, 'image') ?? at(fields, 'build')) !== undefined : fieldsOf(fields) === fields))
   const services = written.flatMap(([name, fields]) => copiesOf(serviceOf(deployment, { name, file, compose, variables }, fieldsOf(fields))))

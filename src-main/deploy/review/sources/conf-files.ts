@@ -32,6 +32,8 @@ export function followConfFiles(docker: Docker, files: readonly DeployFile[]): v
     const machine = hostMachine(docker, file.path, posix.dirname(path))
     const program = /^[ \t]*sentinel[ \t]/im.test(file.text) ? 'redis-sentinel' : 'redis-server'
     startServer(machine, { ...topContext(machine), program, args: [path], scope: new Scope(new Map(), posix.dirname(path), true), files: machine.files, depth: 0 }, false)
+    // Something that was not understood starts it, and may give it more settings.
+    if (docker.deployment.findings.has('no-server-found', 'unread-script', 'unknown-command')) for (const server of machine.servers) Object.assign(server, { isWhole: false })
     machine.report()
   }
 }

@@ -1,5 +1,4 @@
-import type { Deployment, Place } from '../deployment.ts'
-import { listeningPorts } from '../deployment.ts'
+import { type Deployment, listeningPorts, type Place } from '../deployment.ts'
 import { FileTree, type Mount } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { type Image, isServerImage, soundsLikeServer } from '../images.ts'
@@ -42,8 +41,7 @@ export function followContainer(deployment: Deployment, container: Container): M
   const hadOthers = place.hasOthers
   if (words.length > 0) machine.follow(words)
   const isUnseen = image.family === 'other' && words.length === 0
-  const seemsServer = container.isSuspect || soundsLikeServer(image.name.replace(/^.*\/(?=.*\/)/, '')) || (isUnseen && (isUnknown(image.name) || soundsLikeServer(name) || place.published.some(({ port }) => USUAL_PORTS.includes(port) && !/proxy/.test(image.name))))
-  if (!machine.isInvolved && !seemsServer && !isServerImage(image)) {
+  if (!machine.isInvolved && !seemsServer(container, isUnseen) && !isServerImage(image)) {
     place.hasOthers = place.kind !== 'host' || hadOthers
     deployment.others.add(name)
     if (isUnseen && !WELL_KNOWN.test(image.name)) deployment.unseenImages.set(name, image.name)
@@ -60,6 +58,13 @@ export function followContainer(deployment: Deployment, container: Container): M
   machine.findings.addAll(container.findings)
   machine.report()
   return machine
+}
+
+/** @param isUnseen whether nothing is known of what it runs */
+function seemsServer({ name, image, place, isSuspect }: Container, isUnseen: boolean): boolean {
+  if (isSuspect || soundsLikeServer(image.name.replace(/^.*\/(?=.*\/)/, ''))) return true
+  if (!isUnseen || WELL_KNOWN.test(image.name) || image.name.includes('proxy')) return false
+  return isUnknown(image.name) || soundsLikeServer(name.replace(/^.*\//, '')) || place.published.some(({ port }) => USUAL_PORTS.includes(port))
 }
 
 function machineOf(deployment: Deployment, container: Container): Machine {

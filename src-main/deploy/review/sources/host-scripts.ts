@@ -41,6 +41,7 @@ export function withCallers(scripts: readonly DeployFile[], called: readonly Dep
 
 export function hostMachine(docker: Docker, name: string, folder: string, environment: ReadonlyMap<string, string> = new Map()): Machine {
   const { deployment } = docker
+  deployment.opened.near = posix.dirname(openedPath(name))
   return new Machine({
     name, deployment, folder, environment, place: deployment.host, files: new FileTree(deployment.opened), image: undefined, hostname: unknown('hostname'), hasOtherVariables: true, isInteractive: true, programs: hostPrograms(docker),
   })
@@ -95,13 +96,18 @@ export function followScripts(docker: Docker, scripts: readonly DeployFile[]): v
   }
 }
 
+function instancesIn(files: readonly DeployFile[], prefix: string): Set<string> {
+  const words = files.flatMap(({ text }) => text.split(/[^\w@.-]+/)).filter((word) => word.startsWith(prefix))
+  return new Set(words.map((word) => word.slice(prefix.length).replace(/\.service$/, '')).filter((instance) => /^\w/.test(instance)))
+}
+
 /** Follows the services of systemd. The instances of a template are those that any of the files names. */
 export function followUnits(docker: Docker, files: readonly DeployFile[]): void {
-  for (const unit of files.filter(({ path }) => path.endsWith('.service'))) {
+  for (const unit of files.filter(({ path }) => path.endsWith('.service')).toSorted((a, b) => Number(startsServers(b)) - Number(startsServers(a)))) {
     const values = (key: string): string[] => [...unit.text.replace(/\\\r?\n/g, ' ').matchAll(new RegExp(`^${key}=[-+!@]*(.*?)\\r?$`, 'gm'))].map(([, value]) => value!)
     const prefix = /([^/]*@)\.service$/.exec(unit.path)?.[1]
-    const named = files.flatMap(({ text }) => text.split(/[^\w@.-]+/)).filter((word) => prefix !== undefined && word.startsWith(prefix)).map((word) => word.slice(prefix!.length).replace(/\.service$/, ''))
-    for (const instance of prefix === undefined ? [''] : new Set(named.filter((each) => /^\w/.test(each)))) {
+    const beside = files.filter(({ path }) => posix.dirname(path) === posix.dirname(unit.path))
+    for (const instance of prefix === undefined ? [''] : ([beside, files].map((some) => instancesIn(some, prefix)).find(({ size }) => size > 0) ?? [])) {
       const filled = (text: string): string => text.replace(/%[iI]/g, instance).replaceAll('%d', '/run/credentials').replaceAll('%S', '/var/lib').replaceAll('$$', '$')
       const environment = new Map(values('Environment').flatMap((line) => [...filled(line).matchAll(/(\w+)=([^ "]*)/g)].map(([, name, value]) => [name!, value!] as const)))
       const machine = hostMachine(docker, unit.path.replace('@', `@${instance}`), posix.resolve('/', filled(values('WorkingDirectory')[0] ?? '')), environment)

@@ -25,11 +25,14 @@ export interface Service {
 /** The containers and volumes of one Docker. */
 export class Docker {
   readonly deployment: Deployment
+  readonly #machineIp: string | undefined
   readonly #machines = new Map<string, Machine>()
   readonly #places = new Map<string, Place>()
   readonly #volumes = new Map<string, Store>()
 
-  constructor(deployment: Deployment) {
+  /** @param machineIp where the files are for several machines, the address of this one */
+  constructor(deployment: Deployment, machineIp?: string) {
+    this.#machineIp = machineIp
     this.deployment = deployment
   }
 
@@ -74,11 +77,13 @@ export class Docker {
   #ownPlace(name: string, fields: Fields, findings: Findings): Place {
     const listed = listOf(fields['networks']).map((network) => [textOf(network), undefined] as const)
     const mapped = Object.entries(fieldsOf(fields['networks'])).map(([network, how]) => [network, textOf(at(how, 'ipv4_address')) || undefined] as const)
+    const networks = listed.length + mapped.length === 0 ? [['default', undefined] as const] : [...listed, ...mapped]
     const aliases = Object.values(fieldsOf(fields['networks'])).flatMap((how) => listOf(at(how, 'aliases')))
     const ports = listOf(fields['ports']).map((entry) => ({ entry, published: publicationsOf(entry) }))
     for (const { entry } of ports.filter(({ published }) => published === undefined)) findings.addUnknown(name, 'ports', JSON.stringify(entry))
     return this.deployment.addPlace('container', name, {
-      networks: new Map<string, string | undefined>(listed.length + mapped.length === 0 ? [['default', undefined]] : [...listed, ...mapped]),
+      machineIp: this.#machineIp,
+      networks: new Map(networks.map(([network, ip]) => [this.#machineIp === undefined ? network : `${this.#machineIp}/${network}`, ip])),
       names: [name, ...[fields['container_name'], fields['hostname'], ...aliases].map(textOf).filter((each) => each !== '')],
       published: ports.flatMap(({ published }) => published ?? []),
       profiles: listOf(fields['profiles']).join(),
