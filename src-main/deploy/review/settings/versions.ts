@@ -16,13 +16,13 @@ const NEVER = Infinity
 const SINCE: readonly (readonly [redis: number, valkey: number, names: RegExp])[] = [
   [400, 0, /^(activedefrag|always-show-logo|aof-use-rdb-preamble|cluster-announce-(ip|port|bus-port)|lazyfree-lazy-(eviction|expire|server-del)|lfu-.*|proto-max-bulk-len|slave-lazy-flush)$/],
   [602, 0, /^(acl-pubsub-default|cluster-allow-replica-migration|cluster-announce-tls-port|crash-.*|disable-thp|lazyfree-lazy-user-flush|maxmemory-eviction-tenacity|proc-title-template|replica-announced|sanitize-dump-payload|set-proc-title|tls-client-.*|tls-key-file-pass)$/],
-  [700, 0, /^(aof-timestamp-enabled|appenddirname|bind-source-addr|busy-reply-threshold|cluster-allow-pubsubshard-when-down|cluster-announce-hostname|cluster-link-sendbuf-limit|cluster-port|cluster-preferred-endpoint-type|enable-(debug-command|module-command|protected-configs)|(hash|list|zset)-max-listpack-.*|latency-tracking.*|maxmemory-clients|propagation-error-behavior|repl-diskless-sync-max-replicas|replica-ignore-disk-write-errors|shutdown-.*|socket-mark-id)$/],
-  [702, 0, /^(cluster-announce-human-nodename|locale-collate|set-max-listpack-.*)$/],
+  [700, 0, /^(aof-timestamp-enabled|appenddirname|bind-source-addr|busy-reply-threshold|cluster-allow-pubsubshard-when-down|cluster-announce-hostname|cluster-link-sendbuf-limit|cluster-port|cluster-preferred-endpoint-type|enable-(debug-command|module-command|protected-configs)|(hash|list|zset)-max-listpack-.*|latency-tracking.*|lua-enable-deprecated-api|maxmemory-clients|propagation-error-behavior|repl-diskless-sync-max-replicas|replica-ignore-disk-write-errors|shutdown-.*|socket-mark-id)$/],
+  [702, 0, /^(cluster-announce-human-nodename|cluster-ping-interval|locale-collate|set-max-listpack-.*)$/],
   [704, 800, /^(.*-cpulist|hide-user-data-from-log|max-new-.*)$/],
   [800, NEVER, /^(cluster-compatibility-sample-ratio|repl-rdb-channel|replica-full-sync-buffer-limit)$/],
   [802, 800, /^(cluster-slot-stats-enabled|prefetch-batch-max-size)$/],
   [802, 900, /^tls-auth-clients-user$/],
-  [802, NEVER, /^(aof-load-corrupt-tail-max-size|cluster-slot-migration-(?!log-).*|key-memory-histograms|lookahead|stream-idmp-.*|vset-.*)$/],
+  [802, NEVER, /^(aof-load-corrupt-tail-max-size|cluster-slot-migration-(?!log-).*|key-memory-histograms|lazyexpire-.*|lookahead|stream-idmp-.*|vset-.*)$/],
   [808, NEVER, /^(array-.*|slowlog-entry-.*)$/],
   [NEVER, 900, /^(cluster-announce-client-(tls-)?port|cluster-databases|cluster-slot-migration-log-max-len|(repl-)?mptcp|slot-migration-.*)$/],
   [NEVER, 901, /^(cluster-config-save-behavior|hash-seed|tls-auto-reload-interval)$/],
@@ -35,10 +35,10 @@ const SINCE: readonly (readonly [redis: number, valkey: number, names: RegExp])[
 const NEWER_VALUES: readonly (readonly [redis: number, valkey: number, line: RegExp])[] = [
   [400, 0, /^activedefrag yes$/i],
   [802, NEVER, /^maxmemory-policy (volatile|allkeys)-lrm$/i],
-  [800, NEVER, /^repl-diskless-load flushdb$/i],
+  [802, NEVER, /^repl-diskless-load flushdb$/i],
   [NEVER, 800, /^repl-diskless-load flush-before-load$/i],
   [NEVER, 800, /^io-threads (1\d\d|2[0-4]\d|25[0-6])$/],
-  [NEVER, 800, /^shutdown-on-sig(int|term)( (default|save|nosave|now|force|safe|failover))+$/i],
+  [NEVER, 900, /^shutdown-on-sig(int|term)( (default|save|nosave|now|force|safe|failover))+$/i],
   [802, NEVER, /^notify-keyspace-events [Ag$lshzxeKEtmdnocaSTIV]+$/],
 ]
 
@@ -63,6 +63,7 @@ export function isBefore(version: ServerVersion | undefined, number: number): bo
 }
 
 export function lacksSetting(version: ServerVersion, name: string): boolean {
+  if (name === 'gopher-enabled') return version.number < 600 || version.number >= 700
   const since = SINCE.find(([, , names]) => names.test(name))
   return since !== undefined && version.number < since[version.server === 'redis' ? 0 : 1]
 }

@@ -8,7 +8,7 @@ import { FILE_TOOLS, writeTo } from './file-tools.ts'
 import { parseScript } from './parser.ts'
 import { globPattern } from './patterns.ts'
 import { type SavedVariable, Scope } from './scope.ts'
-import type { Assignment, Command, Redirect, SimpleCommand } from './syntax.ts'
+import { type Assignment, type Command, literal, type Redirect, type SimpleCommand } from './syntax.ts'
 import { inputOf, print, TEXT_TOOLS } from './text-tools.ts'
 
 type Of<Kind> = Command & { readonly kind: Kind }
@@ -172,20 +172,28 @@ export class ScriptReader implements Expanding {
     return jump === undefined || jump === 'continue'
   }
 
+  /** What a round of a loop may have changed, apart from its own variable and what is unknown anyway. */
+  #state(loopVariable: string, stream: Stream | undefined): string {
+    const known = [...this.scope.variables].filter(([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)))
+    const state = JSON.stringify([this.#system.progress.found, stream?.text.length, this.scope.args, known])
+    this.#system.spend(state.length / 2000)
+    return state
+  }
+
   #while({ condition, body, step }: Of<'while'>, context: Context): Status {
     for (let round = 0; round < MOST_ROUNDS; round++) {
-      const before = JSON.stringify([...this.scope.variables, context.input])
+      const before = this.#state('', context.input)
       const goesOn = this.#run(condition, context)
       if (goesOn === false || this.#jump !== undefined) return true
       if (goesOn === undefined) {
-        this.#oneOf([{ kind: 'for', name: '_', words: [[{ kind: 'text', text: '', isQuoted: true }]], body }, undefined], context)
+        this.#oneOf([{ kind: 'for', name: '_', words: [literal('')], body }, undefined], context)
         this.#system.keepsRunning()
         return true
       }
       this.#mayHaveLeft = false
       if (!this.#round(body, context)) return true
       this.#run(step, context)
-      const isEndless = before === JSON.stringify([...this.scope.variables, context.input])
+      const isEndless = before === this.#state('', context.input)
       if (isEndless) this.#system.keepsRunning()
       // A loop that tries until something answers needn't be read again.
       if (isEndless || (this.#mayHaveLeft && round >= 20)) return true
@@ -195,12 +203,12 @@ export class ScriptReader implements Expanding {
 
   #for({ name, words, body }: Of<'for'>, context: Context): Status {
     const values = fieldsOfWords(words, this)
-    const stateOf = (): string => JSON.stringify([this.#system.progress.found, context.isOutputUsed && context.output.text.length, ...[...this.scope.variables].filter(([each, list]) => each !== name && each !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)))])
-    for (let [at, idleRounds] = [0, 0]; at < values.length && idleRounds < MOST_IDLE_ROUNDS; at++) {
-      const [before, asked] = [values.length > MOST_IDLE_ROUNDS ? stateOf() : '', this.#system.progress.asked]
+    for (let [at, idleRounds, before] = [0, 0, '']; at < values.length && idleRounds < MOST_IDLE_ROUNDS; at++) {
+      const { asked } = this.#system.progress
       this.scope.set(name, values[at]!)
       if (!this.#round(body, context)) break
-      idleRounds = this.#system.progress.asked > asked && before === stateOf() ? idleRounds + 1 : 0
+      const after = this.#system.progress.asked > asked ? this.#state(name, context.output) : ''
+      ;[idleRounds, before] = [after !== '' && after === before ? idleRounds + 1 : 0, after]
     }
     return true
   }
@@ -239,7 +247,7 @@ export class ScriptReader implements Expanding {
 
   #simple({ assignments, words }: SimpleCommand, context: Context): Status {
     const fields = fieldsOfWords(words, this)
-    this.#system.spend(fields.length / 50)
+    this.#system.spend(fields.reduce((chars, field) => chars + field.length + 20, 0) / 200)
     const isLasting = fields.length === 0 || /^(local|export|declare|readonly|typeset)$/.test(fields[0]!)
     const before = assignments.map(({ name }) => this.scope.saved(name))
     if (fields[0] === 'local') this.#locals?.push(...before, ...fields.slice(1).map((name) => this.scope.saved(name)))
