@@ -18,12 +18,12 @@ export async function reviewCommand(argv: string[], io: CliIo): Promise<number> 
   let exitCode = 0
   const program = quietProgram('slotscope review', io)
     .description('Says what the files of a deployment would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. The exit code is 1 if there is a problem.')
-    .argument('<path>', 'a folder, or a compose file, Kubernetes manifest, Dockerfile, script, redis.conf or nodes.conf')
+    .argument('<path>', 'a folder, or a compose file, Kubernetes manifest, Dockerfile, script, redis.conf or nodes.conf; - for standard input')
     .option('--strict', 'end with 1 also if a part was not judged')
     .option('--json', 'print JSON')
-    .action((path: string, { json, strict }: { json?: boolean; strict?: boolean }) => {
+    .action(async (path: string, { json, strict }: { json?: boolean; strict?: boolean }) => {
       try {
-        const review = reviewAt(path)
+        const review = path === '-' ? reviewFiles([{ path: 'pasted', text: await inputOf(io) }]) : reviewAt(path)
         io.stdout.write(`${json === true ? JSON.stringify(review) : reviewLines(review).join('\n')}\n`)
         exitCode = Number(review.findings.some(({ level }) => level === 'problem' || (strict === true && level === 'unjudged')))
       } catch (error) {
@@ -33,6 +33,15 @@ export async function reviewCommand(argv: string[], io: CliIo): Promise<number> 
       }
     })
   return runProgram(program, argv, () => exitCode)
+}
+
+async function inputOf({ stdin }: CliIo): Promise<string> {
+  let bytes = Buffer.alloc(0)
+  for await (const chunk of stdin) {
+    bytes = Buffer.concat([bytes, Buffer.from(chunk as Uint8Array)])
+    if (bytes.length > MOST_REVIEWED.chars) throw new DeployRefusal(`The input has more than ${MOST_REVIEWED.chars / 1e6} MB.`)
+  }
+  return textOf(bytes)
 }
 
 /** A file comes with the files around it, which it may mount, copy or include. If those are too many, it is reviewed without them. */

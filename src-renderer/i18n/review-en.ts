@@ -10,6 +10,8 @@ export const reviewEn = {
     lead: 'Open a compose file, Kubernetes manifests, a Dockerfile, scripts or redis.conf files, and see what they would form and what is wrong. Nothing is run.',
     folder: 'Open a folder…',
     files: 'Open files…',
+    paste: 'Or paste one file, or a reply of CLUSTER NODES',
+    pastedName: 'Pasted text',
     example: 'Try an example',
     exampleName: 'Example',
     empty: 'No files yet',

@@ -6,6 +6,7 @@ import type { Bridge } from '../bridge.ts'
 export class FileReview {
   shown = $state.raw<{ readonly name: string; readonly result: Result<Review> } | undefined>(undefined)
   readonly #bridge: Bridge
+  #lastRequest = 0
 
   constructor(bridge: Bridge) {
     this.#bridge = bridge
@@ -13,6 +14,13 @@ export class FileReview {
 
   /** @param isFolder whether these are all files of a folder that are reviewed */
   async show(name: string, files: readonly DeployFile[], isFolder = false): Promise<void> {
-    this.shown = { name, result: await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })), isFolder }) }
+    const request = ++this.#lastRequest
+    const result = await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })), isFolder })
+    if (request === this.#lastRequest) this.shown = { name, result }
+  }
+
+  clear(): void {
+    this.#lastRequest++
+    this.shown = undefined
   }
 }

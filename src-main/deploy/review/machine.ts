@@ -117,7 +117,7 @@ export class Machine implements System {
     deployment.findings.addAll(this.findings)
     for (const { file, asked, found } of this.files.reads) {
       if (file.origin !== undefined) deployment.used.add(file.origin)
-      if (file.madeBy !== undefined && image !== undefined) deployment.findings.add('made-by-script', [name], file.madeBy)
+      if (file.madeBy !== undefined && file.madeBy !== name) deployment.findings.add('made-by-script', [name], file.madeBy)
       if (asked !== found && image !== undefined && !isWithin(asked, OPENED)) deployment.findings.add('taken-from', [name], commonPart(shownPath(asked), shownPath(found)))
     }
   }

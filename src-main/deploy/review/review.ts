@@ -46,7 +46,7 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
   }
   if (deployment.servers.length === 0 && deployment.findings.all.length === 0) deployment.findings.add('no-nodes', [])
   const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
-  return { kind, nodes, shape: shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
+  return { kind, nodes, shape: deployment.findings.has('cluster-off') ? cluster : shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
 }
 
 function followWithinLimits(deployment: Deployment, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {

@@ -31,6 +31,11 @@
     await review.show(name, await Promise.all(files.map(async (file) => ({ path: pathOf(file), text: await textOf(file) }))), isFolder)
   }
 
+  function showPasted(pasted: string) {
+    if (pasted.trim() === '') review.clear()
+    else void review.show(text.pastedName, [{ path: 'pasted', text: pasted }])
+  }
+
   function openFolder(all: readonly File[]) {
     void open(all[0]!.webkitRelativePath.split('/')[0]!, all.filter((file) => isReviewed(pathOf(file))), true)
   }
@@ -43,6 +48,10 @@
       <FileButton label={text.files} kind="files" testId="review-files" onchoose={(files) => void open(files.map(({ name }) => name).join(', '), files)} />
       <button type="button" class="button" data-testid="review-example" onclick={() => void review.show(text.exampleName, [{ path: 'compose.yaml', text: EXAMPLE }])}>{text.example}</button>
     </div>
+    <label class="field">
+      <span>{text.paste}</span>
+      <textarea class="input" rows="5" spellcheck="false" maxlength={MOST_REVIEWED.chars} data-testid="review-paste" oninput={({ currentTarget }) => showPasted(currentTarget.value)}></textarea>
+    </label>
   {/snippet}
   {#if review.shown === undefined}
     <EmptyState icon="search" title={text.empty} hint={text.emptyHint} />
@@ -54,6 +63,13 @@
 </LabSheet>
 
 <style>
+  textarea {
+    font-family: var(--mono);
+    font-size: var(--text-small);
+    white-space: pre;
+    resize: vertical;
+  }
+
   .actions {
     display: flex;
     flex-wrap: wrap;

@@ -158,7 +158,7 @@ ${[0, 1, 2].map((n) => `  r${n}:\n    <<: *node\n    command: sh -c "redis-serve
     expect(found(files)).toEqual(['too-few-primaries 2'])
   })
 
-  it.each([['services:\n\ta: 1', /^unreadable .*line 2/], ['name: x', /^no-nodes$/], ['', /^no-nodes$/], ['services: { web: { image: nginx } }', /^no-nodes$/], ['services: { "\\e[2J": { image: redis } }', /^standalone \\u\{1b\}\[2J$/]])('that are no cluster: %j', (text, finding) => {
+  it.each([['services:\n\ta: 1', /^unreadable .*line 2/], ['```yaml\nservices: {}\n```', /^unreadable .*Markdown/], ['name: x', /^no-nodes$/], ['', /^no-nodes$/], ['services: { web: { image: nginx } }', /^no-nodes$/], ['services: { "\\e[2J": { image: redis } }', /^standalone \\u\{1b\}\[2J$/]])('that are no cluster: %j', (text, finding) => {
     expect(found(compose(text))[0]).toMatch(finding)
   })
 })

@@ -14,5 +14,6 @@ export const SCRIPTS: readonly (readonly [script: string, ports: readonly number
   ['echo "port 1" | sed -E "s|^(port) .*|\\1 7001|" | tee r.conf > /dev/null; cp r.conf s.conf; redis-server s.conf &', [7001]],
   ['for a in $(echo "a:7001;b:7002" | tr ";" "\\n" | grep -v ^b); do redis-server --port $(echo $a | cut -d: -f2) & done', [7001]],
   ['printf "%s %s\\n" a 7001 b 7002 | while read name p; do [ $name = a ] && continue; redis-server --port $p & done', [7002]],
+  ['IFS=$\'\\n\\t\'; all=(7001 7002); for p in ${all[@]}; do redis-server --port $p & done', [7001, 7002]],
   ['set -- x 7001; redis-server --port $(echo "$@" | awk \'{print $2}\') & # redis-server --port 1', [7001]],
 ]

@@ -50,6 +50,12 @@ describe('slotscope review', () => {
     expect((await slotscope(['review', '--strict', join(INPUTS, 'template-beside')])).code).toBe(1)
   })
 
+  it('reads a reply of CLUSTER NODES from its input', async () => {
+    const { stdout } = await slotscope(['review', '-'], { input: `127.0.0.1:7000> cluster nodes\r\n${'a'.repeat(40)} 10.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-16382\r\n` })
+    expect(stdout).toMatch(/slots 0-16382[^]*\[ERR\] 1 of the 16384 slots/)
+    expect(stdout).not.toContain('NOT JUDGED')
+  })
+
   it('runs nothing of a script', async () => {
     const folder = newFolder()
     writeFileSync(join(folder, 'run.sh'), `touch ${folder}/touched; echo $(mkdir ${folder}/made) > ${folder}/new.conf; rm run.sh; redis-server --port 7000`)

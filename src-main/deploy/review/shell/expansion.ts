@@ -84,7 +84,7 @@ function split(word: Word, shell: Expanding, isOperand = false): string[] {
     // In `${A:+--name "$A"}` the operand's own quotes say what stays together.
     if (part.kind === 'variable' && !part.isQuoted && /\+$/.test(part.operator)) add(isSet(part, shell) ? split(part.operand, shell, true) : [], true)
     else if (part.isQuoted || (part.kind === 'text' && !isOperand)) add(valuesOf(part, shell), part.isQuoted)
-    else add(splitAtSeparators(valuesOf(part, shell).join(' '), shell.scope), false)
+    else add(valuesOf(part, shell).flatMap((value) => splitAtSeparators(value, shell.scope)), false)
     hasWildcard ||= part.kind === 'text' && !part.isQuoted && /[*?]|\[.+\]/.test(part.text)
   }
   return fields.filter((field) => field !== undefined).flatMap((field) => {

@@ -39,6 +39,7 @@ function followDocker(docker: Docker, machine: Machine, call: Call): Status {
   if (words[0] === 'cp') return copyInto(docker, call, rest)
   if (words[0] !== 'exec' && words[0] !== 'run') return printUnknown(call)
   const command = rest.includes('--') && !isDocker ? rest.slice(rest.indexOf('--') + 1) : rest.slice(1)
+  if (command.length === 0) return undefined
   const host = inner ?? docker.deployment.servers.map(({ startedBy }) => docker.machine(startedBy ?? '')).find((each) => each !== undefined && isUnknown(rest[0] ?? '')) ?? machine
   const before = docker.deployment.creations.length + docker.deployment.roleCommands.length
   const status = host.follow([...(values('--env').length === 0 ? [] : ['env', ...values('--env')]), ...command], call)

@@ -15,7 +15,7 @@ const WORKLOADS: ReadonlyMap<string, readonly [template: string, apiVersion: str
 ])
 
 export function isManifest({ path, text }: DeployFile): boolean {
-  return /\.ya?ml$/i.test(path) && /^[ \t-]*["']?apiVersion["']?:/m.test(text) && /^[ \t-]*["']?kind["']?:/m.test(text)
+  return /\.ya?ml$|^pasted$/i.test(path) && /^[ \t-]*["']?apiVersion["']?:/m.test(text) && /^[ \t-]*["']?kind["']?:/m.test(text)
 }
 
 export function isHelmTemplate({ text }: DeployFile): boolean {

@@ -6,6 +6,7 @@ import type { Findings } from '../findings.ts'
 export function documentsOf({ path, text }: DeployFile, findings: Findings): unknown[] | undefined {
   const oddAt = text.split(/\r\n|\r|\n/).findIndex((line) => /^[^#"']*[\u00a0\u3000]/.test(line))
   if (oddAt !== -1) findings.add('odd-blank', [path], oddAt + 1)
+  if (/^```/m.test(text)) return void findings.add('unreadable', [path], 'a line of ``` from Markdown is in it')
   try {
     const documents = parseAllDocuments(text.replace(/\r(?!\n)/g, '\n'), { merge: true, logLevel: 'silent' })
     const error = documents.flatMap(({ errors }) => errors)[0]
