@@ -3,6 +3,8 @@ import { unsetVariablesIn } from './unknown.ts'
 
 type Wordings<Code extends string> = Readonly<Record<Code, (detail: string) => string>>
 
+const primaries = (count: string): string => (count === '1' ? '1 primary' : `${count} primaries`)
+
 const PROBLEMS: Wordings<ProblemCode> = {
   'no-nodes': () => 'No Redis or Valkey server was found in these files.',
   'unreadable': (why) => `This cannot be read: ${why}.`,
@@ -35,7 +37,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'no-masterauth': () => 'There is a password but no masterauth, so a replica cannot log in to its primary.',
   'wrong-password': (setting) => `The login (${setting}) is missing, or is not one that the server accepts.`,
   'unknown-member': (address) => `The cluster is created with ${address}, but no node of these files is there.`,
-  'too-few-primaries': (count) => `This would make ${count} primaries, and the command refuses fewer than 3. Add nodes, or ask for fewer replicas.`,
+  'too-few-primaries': (count) => `This would make ${primaries(count)}, and the command refuses fewer than 3. Add nodes, or ask for fewer replicas.`,
   'names-in-create': (host) => `The cluster is created with the name ${host}, but redis-cli takes only IP addresses there before Redis 7.`,
   'not-confirmed': () => 'The create command asks for "yes", and nobody can type it there. Add --cluster-yes.',
   'meet-unreachable': (address) => `The create command tells all nodes to meet at ${address}, where they do not reach that node's bus. It will wait for ever.`,
@@ -47,8 +49,8 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'refused-compose': (key) => `Compose will refuse this: ${key} is not known, not declared, or given twice.`,
   'refused-manifest': (field) => `Kubernetes will refuse this, or never start its pods. Correct ${field}.`,
   'service-without-pods': (target) => `The Service leads to no server (${target}). Check its selector and targetPort.`,
-  'slots-uncovered': (count) => `${count} of the 16384 slots have no owner. Run slotscope trib fix.`,
-  'slots-failed': (count) => `${count} slots belong to a primary that has failed. Start it again, or let a replica take over.`,
+  'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. Run slotscope trib fix.`,
+  'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Start it again, or let a replica take over.`,
 }
 
 const WARNINGS: Wordings<WarningCode> = {
@@ -56,7 +58,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'sentinel-inside-address': (address) => `Sentinel gives clients ${address}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines.`,
   'docker-desktop-name': (host) => `Only Docker Desktop knows ${host} by itself. On Linux it needs extra_hosts, and clients on the host need it in their hosts file.`,
   'open-to-all': () => 'There is no password, and anybody who reaches the machine can connect. Set requirepass and masterauth.',
-  'few-primaries': (count) => `With ${count} primaries, no majority is left to replace one that fails. redis-cli wants at least 3.`,
+  'few-primaries': (count) => `With ${primaries(count)}, no majority is left to replace one that fails. redis-cli wants at least 3.`,
   'not-created': () => 'Nothing here creates the cluster. After the start, run slotscope trib create with the addresses of the nodes.',
   'standalone': () => 'This server runs alone: it has no cluster mode, no primary and no replica.',
   'spare-port': (port) => `Port ${port} is published, but nothing listens on it.`,

@@ -99,6 +99,10 @@ describe('a folder of redis.conf files with one mistake', () => {
     ['daemonize yes', 'user app on #1', ['refused-setting 7001.conf line 4, user: a rule is not valid']],
     ['daemonize yes', 'replicaof 127.0.0.1 7000', ['refused-setting 7001.conf replicaof: not allowed in cluster mode']],
   ])('%s becomes %s', (from, to, findings) => expect(found(edited(good, '7001.conf', from, to))).toEqual(findings))
+
+  it('does not pass a cluster that is created at an address which the user gives', () => {
+    expect(found(edited(good, 'create.sh', '127.0.0.1', '$1'))).toEqual(['unknown-value create.sh --cluster create'])
+  })
 })
 
 describe('files as people write them', () => {

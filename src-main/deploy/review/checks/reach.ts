@@ -93,10 +93,11 @@ export function splitAddress(address: string): { readonly host: string; readonly
 export function serverAt(deployment: Deployment, from: { readonly name: string; readonly place: Place }, address: string, missing: 'unknown-member' | 'unknown-primary' | 'announces-nobody'): Server | undefined {
   const { host, port } = splitAddress(address)
   const found = reach(deployment, from.place, host, port)
+  // An unknown value in a setting has been reported with its line.
+  if (isUnknown(address) && missing === 'unknown-member') deployment.findings.addUnknown(from.name, '--cluster create', address)
   if (typeof found !== 'string') return found
-  if (isUnknown(address)) {
-    if (missing === 'unknown-member') deployment.findings.addUnknown(from.name, '--cluster create', address)
-  } else if (found === 'unknown') {
+  if (isUnknown(address)) return undefined
+  if (found === 'unknown') {
     // A server that is not known as a whole, or has another's address, has been reported, and may be the one.
     if (deployment.servers.every(({ isWhole }) => isWhole) && !deployment.findings.has('same-address')) deployment.findings.add('elsewhere', [from.name], address)
   } else deployment.findings.add(missing, missing === 'unknown-member' ? [] : [from.name], address)

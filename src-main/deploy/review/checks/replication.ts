@@ -84,7 +84,7 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     for (const server of primary === undefined || !sentinel.isWhole ? [] : [primary, ...replicas]) if (accepts(server, NO_LOGIN) !== true) checkLogin(deployment, sentinel.name, login, server, 'sentinel auth-pass')
     const ownLogin = { user: sentinelOption(sentinel, 'sentinel-user')?.[0], password: sentinelOption(sentinel, 'sentinel-pass')?.[0] ?? valueOf(sentinel, 'requirepass') }
     if (sentinel !== watches[0]!.sentinel && accepts(watches[0]!.sentinel, NO_LOGIN) === false) checkLogin(deployment, sentinel.name, ownLogin, watches[0]!.sentinel, 'sentinel sentinel-pass')
-    if (primary === undefined || primaryOf.has(primary)) continue
+    if (primary === undefined || primaryOf.has(primary) || isClustered(primary)) continue
     if (primary.directives.has('rename-command config')) findings.add('unread-part', [primary.name], 'rename-command CONFIG')
     if (replicas.length === 0 && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
     for (const replica of replicas) {
