@@ -109,6 +109,14 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
       expect(runs.map(({ code }) => code)).toEqual([1, 1])
     })
 
+    it('gives the command line the database, the second address and the read-only mode of a saved connection', async () => {
+      const node = await twoDatabases()
+      await page.value('profile.save', { ...at(1), moreSeeds: [at(node.port)], name: 'guarded', db: 3, readOnly: true })
+      const runs = await Promise.all([['dbsize'], ['-n', 0, 'dbsize'], ['flushdb']].map((words) => cli(['--connection', 'guarded', ...words])))
+      expect(runs.map(({ stdout }) => stdout)).toEqual(['50\n', '7\n', expect.stringContaining('read-only')])
+      expect(await keyCounts(node)).toEqual({ 0: 7, 3: 50 })
+    })
+
     it('counts the keys of each database, also for a user without INFO, and an export names those that it leaves out', async () => {
       const node = await twoDatabases()
       await node.call('acl', 'setuser', 'plain', 'on', '>p', '~*', '+@read', '+@connection', '+select')
