@@ -9,21 +9,19 @@ import { GreetingRefused, isOutOfReach, type NodeLink } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
 import { failureReply, isError, isNoAuth } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
-import { Errand, PATIENCE_MS } from './errand.ts'
+import { Errand, PATIENCE_MS, type Sender } from './errand.ts'
 
 const RETRY_PAUSE_MS = 100
 /** Errors that PING gets only once the login is checked, and that of a server without PING. */
 const AFTER_LOGIN = /^-(NOPERM|BUSY|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|ERR unknown command)/
 
 /** Takes the commands of one application's connection to the nodes, over one link for each, as the user that it has logged in as. */
-export class Courier {
+export class Courier implements Sender {
   readonly parts: ProxyParts
   readonly port: ClientPort
   readonly visitor: Visitor
   greeting: Greeting
-  /** Of replies that nodes have given and the application has not got yet. */
   replyBytes = 0
-  /** Where a command waits that may block. */
   blockedLink: NodeLink | undefined
   readonly #links = new Map<NodeAddress, NodeLink>()
   readonly #unlisten: () => void

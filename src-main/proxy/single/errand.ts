@@ -3,11 +3,12 @@ import type { Bytes } from '../../engine/bytes.ts'
 import type { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { parseRedirect, type Redirect } from '../../explorer/redirect.ts'
+import type { ClientPort } from '../client/client-port.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
 import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink, type Waiter } from '../node-link.ts'
+import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, messageOf } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
-import type { Courier } from './courier.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000
@@ -19,6 +20,18 @@ const PASSING = /^-(TRYAGAIN|CLUSTERDOWN|LOADING|MASTERDOWN|UNBLOCKED force)/
 /** The same in the servers' own words. A script may return any error after it has written. */
 const PASSING_BEFORE_SCRIPT = /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
 const IGNORED: Waiter = { onReply: () => undefined, onLost: () => undefined }
+
+/** The connection on whose behalf an errand runs. */
+export interface Sender {
+  readonly parts: ProxyParts
+  readonly port: ClientPort
+  readonly visitor: Visitor
+  /** Of replies that nodes have given and the application has not got yet. */
+  replyBytes: number
+  /** Where a command waits that may block. */
+  blockedLink: NodeLink | undefined
+  linkTo(node: NodeAddress): NodeLink
+}
 
 /** What one attempt came to. */
 export type Outcome = Bytes | { readonly failure: ConnectFailure; readonly wasSent: boolean }
@@ -33,14 +46,14 @@ export class Errand implements Attempt, Waiter {
   outcome: Outcome | undefined
   /** The link of the last attempt. */
   link: NodeLink | undefined
-  protected readonly courier: Courier
+  protected readonly sender: Sender
   #onOutcome: ((errand: Errand) => void) | undefined
 
   /** @param node if it is not the owner of the command's slot */
-  constructor(command: CommandFacts, courier: Courier, node?: NodeAddress) {
+  constructor(command: CommandFacts, sender: Sender, node?: NodeAddress) {
     this.command = command
-    this.visitor = courier.visitor
-    this.courier = courier
+    this.visitor = sender.visitor
+    this.sender = sender
     this.node = node ?? this.#likeliestNode()
   }
 
@@ -54,18 +67,18 @@ export class Errand implements Attempt, Waiter {
 
   /** Makes one attempt, unless the application has gone. */
   send(onOutcome: (errand: Errand) => void): void {
-    const { courier } = this
+    const { sender } = this
     this.#onOutcome = onOutcome
     this.release()
     this.outcome = undefined
     this.sentAtMs = performance.now()
-    if (courier.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
-    this.link = courier.linkTo(this.node)
+    if (sender.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
+    this.link = sender.linkTo(this.node)
     if (this.asking) this.link.send(['ASKING'], IGNORED)
     this.write(this.link)
     if (!this.command.mayBlock) return
-    courier.blockedLink = this.link
-    if (courier.port.presence.hasSentAll) this.link.end()
+    sender.blockedLink = this.link
+    if (sender.port.presence.hasSentAll) this.link.end()
   }
 
   attempt(): Promise<Errand> {
@@ -87,16 +100,16 @@ export class Errand implements Attempt, Waiter {
   }
 
   onReply(reply: Bytes): void {
-    const { courier } = this
+    const { sender } = this
     this.outcome = reply
-    courier.replyBytes += reply.length
-    courier.port.hasLogin ||= !isError(reply)
-    courier.parts.recorder.hop(this, reply, performance.now())
+    sender.replyBytes += reply.length
+    sender.port.hasLogin ||= !isError(reply)
+    sender.parts.recorder.hop(this, reply, performance.now())
     this.#onOutcome!(this)
   }
 
   onLost(failure: ConnectFailure, wasSent: boolean): void {
-    const { parts, port } = this.courier
+    const { parts, port } = this.sender
     this.outcome = { failure, wasSent }
     if (!wasSent && isOutOfReach(failure) && !(failure instanceof LinkClosed)) parts.recorder.outages.noteDown(this.node, this.sentAtMs)
     // That is how a blocked command ends when its client closes.
@@ -106,7 +119,7 @@ export class Errand implements Attempt, Waiter {
 
   /** Its last reply no longer counts as held. */
   release(): void {
-    if (typeof this.outcome === 'string') this.courier.replyBytes -= this.outcome.length
+    if (typeof this.outcome === 'string') this.sender.replyBytes -= this.outcome.length
   }
 
   /** The error for a failed attempt that must not be repeated. A write whose reply was lost is one: it may have run. */
@@ -139,18 +152,18 @@ export class Errand implements Attempt, Waiter {
   /** A script can return a redirect to any address, where the login must not be sent. */
   async #isFromNode(): Promise<boolean> {
     const redirect = this.#redirect
-    return redirect === undefined || !isScript(this.command.name) || (await this.courier.parts.map.membersAmong([redirect.to], this.node.host)).length > 0
+    return redirect === undefined || !isScript(this.command.name) || (await this.sender.parts.map.membersAmong([redirect.to], this.node.host)).length > 0
   }
 
   #likeliestNode(): NodeAddress {
     const { slot } = this.command
-    const { map } = this.courier.parts
+    const { map } = this.sender.parts
     return (typeof slot === 'number' ? map.ownerOf(slot) : undefined) ?? map.home
   }
 
   /** @returns false if the application has closed its connection */
   async #waitForRetry(retries: number): Promise<boolean> {
-    const { parts: { map }, port: { presence } } = this.courier
+    const { parts: { map }, port: { presence } } = this.sender
     const isRedirected = this.#redirect !== undefined
     if (isRedirected && retries < QUICK_HOPS) return !presence.isGone
     const isUnserved = !isRedirected && !(typeof this.outcome === 'string' && this.outcome.startsWith('-TRYAGAIN'))
@@ -163,7 +176,7 @@ export class Errand implements Attempt, Waiter {
   }
 
   #chooseNode(): void {
-    const { map } = this.courier.parts
+    const { map } = this.sender.parts
     const redirect = this.#redirect
     this.node = redirect === undefined ? this.#likeliestNode() : map.node(redirect.to)
     this.asking = redirect?.kind === 'ask'

@@ -28,7 +28,7 @@ class TransactionErrand extends Errand {
   }
 
   #writeQueued(link: NodeLink): void {
-    if (this.courier.port.presence.isGone) {
+    if (this.sender.port.presence.isGone) {
       link.close()
       return this.onLost(new LinkClosed(this.node), false)
     }
