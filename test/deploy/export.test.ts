@@ -74,6 +74,18 @@ describe('pods', () => {
     expect(sizesOf(PLANNED, { memory: '1536Mi', storage: '1Ti' })).toEqual(['1536Mi', '1Ti'])
   })
 
+  it('fail over before they stop, with time to wait for a replica', () => {
+    const { containers, terminationGracePeriodSeconds } = setOf(PLANNED).spec!.template.spec!
+    expect(containers[0]!.lifecycle?.preStop?.exec?.command).toContain('/etc/cluster/before-stop.sh')
+    expect(terminationGracePeriodSeconds).toBeGreaterThan(120)
+  })
+
+  it('of a shard must be on different hosts, unless the user allows otherwise', () => {
+    const required = (layout: Partial<Layout>): unknown => setOf(PLANNED, layout).spec!.template.spec!.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+    expect(required({})).toMatchObject([{ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { shard: '0' } } }])
+    expect(required({ mayShareHosts: true })).toBeUndefined()
+  })
+
   it('are replaced when a setting changes', () => {
     expect(setOf({ ...PLANNED, settings: [...PLANNED.settings, 'appendfsync always'] }).spec!.template).not.toEqual(setOf(PLANNED).spec!.template)
   })

@@ -13,7 +13,7 @@ const WHAT = 'a compose file in network namespaces'
 const KINDS = kindsOr('redis-6.2')
 
 describe.skipIf(['docker-compose', 'busybox', 'openssl'].some((program) => isMissing(program, WHAT)) || KINDS.some((kind) => isKindMissing(kind, WHAT)) || lacksNamespaces(WHAT))('the exported compose file, with namespaces for each container', () => {
-  it.each(KINDS)('keeps the keys of a client outside through a rolling restart, with TLS, on %s', { timeout: 300_000 }, async (kind) => {
+  it.each(KINDS)('keeps the keys of a client outside through a rolling restart, with TLS, on %s', { timeout: 600_000 }, async (kind) => {
     const lab = new ExportLab(kind)
     onTestFinished(() => lab.close())
     const docker = new PaperDocker(lab, isValkey(kind) ? 'busybox' : 'debian')

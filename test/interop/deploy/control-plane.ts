@@ -72,7 +72,7 @@ export class ControlPlane {
   }
 
   shell(namespace: string, folder: string, commands: string, env: Env = {}): Promise<Finished> {
-    return run('sh', ['-ec', `cd "$0"\n${commands}`, folder], { env: { ...this.envFor(namespace), ...env }, timeoutMs: 200_000 })
+    return run('sh', ['-ec', `cd "$0"\n${commands}`, folder], { env: { ...this.envFor(namespace), ...env }, timeoutMs: 400_000 })
   }
 
   /** @throws Error with the server's reason */

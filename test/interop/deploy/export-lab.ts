@@ -61,7 +61,7 @@ export class ExportLab {
     const port = await freePortRow(6)
     const sandbox = startSlotscope(['sandbox', 'up', '--json', '--port', String(port), ...(hasTls ? ['--tls'] : [])], { env })
     try {
-      const { tls } = await until('the sandbox is up', () => JSON.parse(sandbox.output().split('\n')[0]!) as { tls?: { caFile: string } })
+      const { tls } = await until('the sandbox is up', () => JSON.parse(sandbox.output().split('\n')[0]!) as { tls?: { caFile: string } }, 90_000)
       const { code, stderr } = await slotscope(['export', format, `127.0.0.1:${port}`, '--out', this.folder, ...(hasTls ? ['--tls', '--cacert', tls!.caFile] : []), ...args])
       expect(code, stderr).toBe(0)
     } finally {

@@ -12,7 +12,7 @@ import { PaperKubelet } from './paper-kubelet.ts'
 import type { PaperPod } from './paper-pod.ts'
 
 const WHAT = 'the export for Kubernetes'
-const SLOW = { timeout: 300_000 }
+const SLOW = { timeout: 600_000 }
 const KINDS = kindsOr('valkey-9')
 const plane = new ControlPlane()
 

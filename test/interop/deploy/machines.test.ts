@@ -1,17 +1,17 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
-import { isMissing } from '../../support/program.ts'
+import { isMissing, slotscope } from '../../support/program.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { Application } from './application.ts'
 import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
 import { paperMachines } from './paper-systemd.ts'
 
 const WHAT = 'rolling restarts of exports'
-const SLOW = { timeout: 300_000 }
+const SLOW = { timeout: 600_000 }
 const HOSTS = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
 const KINDS = { conf: kindsOr('redis-8.8'), systemd: kindsOr('redis-7.4') }
 
-describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || Object.values(KINDS).flat().some((kind) => isKindMissing(kind, WHAT)))('the export of a sandbox', () => {
+describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS.conf, ...KINDS.systemd, 'redis-6.2' as const].some((kind) => isKindMissing(kind, WHAT)))('an export', () => {
   it.each(KINDS.conf)('as redis.conf files keeps its keys through a rolling restart and a stop, on %s', SLOW, async (kind) => {
     const lab = new ExportLab(kind)
     onTestFinished(() => lab.close())
@@ -32,6 +32,20 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || Object.va
     await lab.follow('Start', env)
     expect(await application.countKeys()).toBe(1000)
     lab.expectNoPasswordInArguments()
+  })
+
+  it('hands over without a lost write when the replica may not stand in a second election yet', SLOW, async () => {
+    const lab = new ExportLab('redis-6.2')
+    onTestFinished(() => lab.close())
+    const env = { REDIS_PASSWORD: PASSWORD }
+    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
+    lab.edit('conf/redis-7003.conf', 'cluster-node-timeout 15000', 'cluster-node-timeout 300000')
+    await lab.follow('Start', env)
+    const application = new Application(lab, 'host', () => '127.0.0.1:7000')
+    await application.fill()
+    const handOver = (port: number): string => `./wait-ready.sh\n./before-stop.sh 127.0.0.1:${port}\n./cli.sh -p ${port} config set cluster-replica-no-failover no`
+    await application.expectUndisturbedBy(async () => expectSuccess(await lab.shell([7000, 7003, 7000].map(handOver).join('\n'), env)))
+    expect(expectSuccess(await lab.shell('cat log/redis-7003.log'))).toContain('Taking over the master')
   })
 
   it.each(KINDS.systemd)('as units on three machines keeps its keys through a rolling restart and the reboot of a machine, on %s', SLOW, async (kind) => {

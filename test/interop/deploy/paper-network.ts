@@ -31,7 +31,7 @@ export class PaperNetwork {
   }
 
   run(place: string, words: readonly string[], env: Env = {}): Promise<Finished> {
-    return run('ip', this.#inside(place, words), { env, timeoutMs: 200_000 })
+    return run('ip', this.#inside(place, words), { env, timeoutMs: 400_000 })
   }
 
   start(place: string, words: readonly string[], env: Env = {}): Running {
