@@ -47,7 +47,7 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
     .option('--trace', 'print the hops of each command that was redirected or failed')
     .option('--trace-all', 'print the hops of every command')
     .option('--json', 'print JSON lines')
-    .option('--max-memory-mb <mb>', 'for all clients together; over it, the largest is disconnected', wholeNumber(MEMORY_MB.least, MEMORY_MB.most), MEMORY_MB.usual)
+    .option('--max-memory-mb <mb>', 'for all clients together; over it, those that hold the most are disconnected', wholeNumber(MEMORY_MB.least, MEMORY_MB.most), MEMORY_MB.usual)
     .option('--max-client-memory-mb <mb>', 'for one client (default: half of that); a value needs three times its size', wholeNumber(LEAST_CLIENT_MEMORY_MB, MEMORY_MB.most))
     .option('--bind <host>', 'the address to listen on', '127.0.0.1')
     .option('--announce <host>', 'the host that recorded clients are told, if not the one they connected to')

@@ -34,6 +34,10 @@ export class Gate implements Session {
     return this.#session.isBlocked
   }
 
+  get outlivesNodes(): boolean {
+    return this.#session.outlivesNodes
+  }
+
   get heldBytes(): number {
     return this.#session.heldBytes
   }

@@ -4,6 +4,8 @@ import type { Protocol } from './replies.ts'
 
 /** What a connection has told its node that changes the replies to later commands. Each new link of the connection begins with it. */
 export interface Greeting {
+  /** A node may take the proxy's TLS certificate for a login (tls-auth-clients-user). RESET ends that. */
+  readonly logsOut: boolean
   /** The whole AUTH command. */
   readonly auth: readonly Bytes[] | undefined
   readonly protocol: Protocol
@@ -12,12 +14,12 @@ export interface Greeting {
   readonly readsFromReplicas: boolean
 }
 
-export function firstGreeting(auth: readonly Bytes[] | undefined): Greeting {
-  return { auth, protocol: 2, db: '0', readsFromReplicas: false }
+export function firstGreeting(auth: readonly Bytes[] | undefined, logsOut = false): Greeting {
+  return { logsOut, auth, protocol: 2, db: '0', readsFromReplicas: false }
 }
 
-export function commandsOf({ auth, protocol, db, readsFromReplicas }: Greeting): (readonly Bytes[])[] {
-  return [...(auth ? [auth] : []), ...(protocol === 3 ? [['HELLO', '3']] : []), ...(db === '0' ? [] : [['SELECT', db]]), ...(readsFromReplicas ? [['READONLY']] : [])]
+export function commandsOf({ logsOut, auth, protocol, db, readsFromReplicas }: Greeting): (readonly Bytes[])[] {
+  return [...(auth ? [auth] : logsOut ? [['RESET']] : []), ...(protocol === 3 ? [['HELLO', '3']] : []), ...(db === '0' ? [] : [['SELECT', db]]), ...(readsFromReplicas ? [['READONLY']] : [])]
 }
 
 export function userOf({ auth }: Greeting): Bytes {

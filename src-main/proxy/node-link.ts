@@ -163,7 +163,8 @@ export class NodeLink {
     this.#listenTo(stream)
     for (const args of commandsOf(greeting)) {
       const reply = await this.#greet(args)
-      if (isError(reply)) throw new GreetingRefused(address, reply)
+      // Servers without RESET take no certificate for a login.
+      if (isError(reply) && !(args[0] === 'RESET' && reply.startsWith('-ERR unknown command'))) throw new GreetingRefused(address, reply)
     }
     // A node doesn't tell its id before a login. The slot map's own connections check it, then.
     await checkIdentity(address, path.expectedIdAt(address), async (args) => decoded(await this.#greet(args))).catch((error: unknown) => {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Bytes } from '../engine/bytes.ts'
 import { bytesFromText } from '../engine/text.ts'
-import { formatAddress, isLoopback } from '../explorer/address.ts'
+import { formatAddress } from '../explorer/address.ts'
 import { refusalOf } from '../explorer/connect/command-effect.ts'
 import { authCommand } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
@@ -11,7 +11,8 @@ import { MemoryBudget, type MemoryLimits } from './client/memory-budget.ts'
 import type { Session } from './client/session.ts'
 import { Gate, type ProxyLogin } from './gate.ts'
 import { firstGreeting } from './greeting.ts'
-import { listen, type Listener, type ListenPlace, ProxyRefusal } from './listener.ts'
+import { listen, type Listener, type ListenPlace } from './listener.ts'
+import { refuseOpenDoor, refuseOpenNodes } from './open-door.ts'
 import type { ProxyParts } from './proxy-parts.ts'
 import { NodePorts } from './recording/node-ports.ts'
 import { RecordingSession } from './recording/recording-session.ts'
@@ -57,7 +58,7 @@ export class ClusterProxy {
     this.recorder = new Recorder(map, options)
     this.#budget = new MemoryBudget(options)
     this.#closing = new ClosingClients(map)
-    const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined)
+    const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined, login.kind === 'own' && path.speaksTls)
     this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), refusalOf: refusalReply }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
@@ -70,6 +71,7 @@ export class ClusterProxy {
     refuseOpenDoor(options)
     const proxy = new ClusterProxy(options, await SlotMap.read(options))
     try {
+      await refuseOpenNodes(options, proxy.#parts)
       await proxy.#listen()
       return proxy
     } catch (error) {
@@ -116,7 +118,7 @@ export class ClusterProxy {
       this.recorder.disconnected(visitor, reason)
       onDisconnected?.(client, reason)
     }
-    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onFinished: () => this.#clients.delete(port) })
+    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onDropped: () => this.recorder.dropped(visitor), onFinished: () => this.#clients.delete(port) })
     this.#clients.add(port)
     port.socket.on('close', () => this.recorder.closed(visitor, performance.now()))
     const session = this.#sessionFor(port, visitor, node, host)
@@ -136,10 +138,4 @@ export class ClusterProxy {
       port.socket.destroy()
     }
   }
-}
-
-/** On another address than loopback, others could use what the proxy has: its login, its tunnel, its place in the network. */
-function refuseOpenDoor({ place, login, credentials }: ProxyOptions): void {
-  const isGuarded = place.tls?.ca !== undefined || (login.kind === 'lent' ? login.password !== undefined : credentials?.password !== undefined)
-  if (!isLoopback(place.host) && !isGuarded) throw new ProxyRefusal(`On ${place.host} anybody could reach the cluster without a password. Give the proxy one, or let it ask for client certificates.`)
 }

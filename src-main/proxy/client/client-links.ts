@@ -3,16 +3,12 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { Greeting } from '../greeting.ts'
 import { NodeLink } from '../node-link.ts'
 
-/** A paused link notices that its node has closed it only once it has read all that came before. */
-const RECENT_MS = 5000
-
 /** All links of one client. No other client uses them, so each node sees its login, and applies its limits to it alone. */
 export class ClientLinks {
   readonly #links = new Set<NodeLink>()
   readonly #path: NetworkPath
   readonly #onTraffic: () => void
   #isPaused = false
-  #resumedAtMs = -Infinity
 
   /** @param onTraffic a link has received something, or has room again */
   constructor(path: NetworkPath, onTraffic: () => void) {
@@ -30,10 +26,6 @@ export class ClientLinks {
     return [...this.#links].some((link) => !link.isOpen)
   }
 
-  get wasPausedRecently(): boolean {
-    return this.#isPaused || performance.now() - this.#resumedAtMs < RECENT_MS
-  }
-
   open(node: NodeAddress, greeting: Greeting): NodeLink {
     const link = new NodeLink(node, this.#path, greeting, this.#onTraffic)
     link.setPaused(this.#isPaused)
@@ -46,13 +38,15 @@ export class ClientLinks {
   setPaused(isPaused: boolean): void {
     if (isPaused === this.#isPaused) return
     this.#isPaused = isPaused
-    this.#resumedAtMs = performance.now()
     for (const link of this.#links) link.setPaused(isPaused)
   }
 
-  /** The commands that wait for these links are never sent. */
-  closeConnecting(): void {
-    for (const link of [...this.#links]) if (!link.isOpen) link.close()
+  /** What waits for a link is never sent. Each node learns that the client has gone, and drops what it has put off, as under CLIENT PAUSE. */
+  end(): void {
+    for (const link of [...this.#links]) {
+      if (link.isOpen) link.end()
+      else link.close()
+    }
   }
 
   close(): void {

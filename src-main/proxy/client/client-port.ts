@@ -4,11 +4,11 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { DirectInput } from '../../engine/client/direct-input.ts'
 import { ProtocolError, type RequestLimits } from '../../engine/resp/request-decoder.ts'
 import type { NetworkPath } from '../../explorer/connect/network-path.ts'
-import { errorReply, isNoAuth } from '../replies.ts'
+import { errorReply, isError, isNoAuth } from '../replies.ts'
 import { ClientInput } from './client-input.ts'
 import { ClientLinks } from './client-links.ts'
 import { ClientOutput, type Turn } from './client-output.ts'
-import type { ClosingClients } from './closing-clients.ts'
+import type { ClosingClients, Ticket } from './closing-clients.ts'
 import type { MemoryBudget, MemoryUser } from './memory-budget.ts'
 import { Presence } from './presence.ts'
 import type { Session } from './session.ts'
@@ -32,6 +32,8 @@ export interface PortParts {
   readonly budget: MemoryBudget
   readonly closing: ClosingClients
   onDisconnected(reason: string): void
+  /** Commands of a client that has closed were not sent. */
+  onDropped(): void
   /** Its session and its socket are both closed. */
   onFinished(): void
 }
@@ -56,6 +58,9 @@ export class ClientPort implements MemoryUser {
   #isCheckingLogin = false
   /** Its commands wait for a node. It is read regardless of how far ahead it is, since only that shows when it closes. */
   #isStalled = false
+  /** Its last command was forbidden. Others need not wait for what it may not do. */
+  #wasRefused = false
+  #ticket: Ticket | undefined
   #stallTimer: NodeJS.Timeout | undefined
 
   /** @param accepted a socket that has not been read from */
@@ -105,6 +110,7 @@ export class ClientPort implements MemoryUser {
     this.#reader.start((chunk) => {
       if (this.#state !== 'open') return
       if (!this.#isBusy) this.presence.noteProgress()
+      if (!this.hasBacklog) this.#ticket = undefined
       this.#input.receive(chunk, this.#work)
     })
     this.socket.resume()
@@ -119,6 +125,8 @@ export class ClientPort implements MemoryUser {
   answer(turn: Turn, reply: Bytes): void {
     if (this.isClosed) return
     this.#isStalled = false
+    this.#wasRefused = isError(reply) && /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply)
+    if (this.#wasRefused) this.#parts.closing.release(this)
     this.#output.answer(turn, reply)
     // Most clients wait for each reply. Then nothing else can go out with it.
     if (!this.#isBusy && !this.#isOffering && turn.request !== undefined) this.#output.flush()
@@ -189,7 +197,7 @@ export class ClientPort implements MemoryUser {
     const isFirst = !this.presence.hasSentAll
     if (!this.#isBusy && !this.#session!.isBlocked) return this.close()
     this.presence.noteEnd()
-    if (isFirst && !this.isClosed) this.#parts.closing.hold(this, this.#unfinishedRequests())
+    if (isFirst && !this.presence.isGone && !this.#wasRefused) this.#parts.closing.hold(this, this.#unfinishedRequests())
     this.#work()
   }
 
@@ -206,9 +214,10 @@ export class ClientPort implements MemoryUser {
 
   #onGone(): void {
     const isDropping = this.hasBacklog
+    if (isDropping || (this.links.isConnecting && !this.isIdle)) this.#parts.onDropped()
     this.#input.clear()
     if (isDropping) this.say(errorReply('ERR The proxy did not run this command and those after it: the connection was closed while they had to wait.'))
-    this.links.closeConnecting()
+    this.links.end()
     this.end()
   }
 
@@ -247,7 +256,8 @@ export class ClientPort implements MemoryUser {
 
   #checkStall(): void {
     this.#stallTimer = undefined
-    this.#isStalled = this.presence.isRetrying || this.links.isConnecting || (this.#session!.isBlocked && !this.isIdle)
+    const { isBlocked, outlivesNodes } = this.#session!
+    this.#isStalled = this.presence.isRetrying || this.links.isConnecting || (isBlocked && !this.isIdle) || (outlivesNodes && this.presence.mayHaveGivenUp)
     this.#work()
   }
 
@@ -269,9 +279,16 @@ export class ClientPort implements MemoryUser {
       const name = asciiLower(args[0]!)
       // A web page can post to a local port. Redis drops such connections, too (securityWarningCommand).
       if (name === 'post' || name === 'host:') return this.close()
-      if (this.#parts.closing.mustWait(this, name, args, this.wake) || !this.#session!.take(name, args)) return
+      if (this.#waitsForClosing(args) || !this.#session!.take(name, args)) return
       this.#input.shift()
     }
+  }
+
+  #waitsForClosing(args: readonly Bytes[]): boolean {
+    const { closing } = this.#parts
+    if (closing.isEmpty) this.#ticket = undefined
+    else this.#ticket ??= closing.ticket(this.wake)
+    return this.#ticket !== undefined && closing.mustWait(this.#ticket, args, this, this.presence.hasSentAll)
   }
 
   #nextRequest(): readonly Bytes[] | undefined {

@@ -1,13 +1,25 @@
 import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
-import { factsOf, isScript } from '../command-facts.ts'
+import { factsOf } from '../command-facts.ts'
 import type { SlotMap } from '../slot-map.ts'
 
+/** Clients that close right after they write would otherwise be served one by one, and more slowly than they come. */
+const BETWEEN_CLOSING_MS = 50
+
 interface Hold {
+  /** Goes up with each client that closes. */
+  readonly number: number
   readonly keys: ReadonlySet<Bytes>
   /** It has a write without keys, such as FLUSHALL. */
   readonly isForAll: boolean
   readonly wakers: Set<() => void>
+}
+
+/** A request that waits. It waits only for clients that had closed before it came. */
+export interface Ticket {
+  readonly lastHold: number
+  readonly sinceMs: number
+  readonly wake: () => void
 }
 
 /**
@@ -18,9 +30,14 @@ export class ClosingClients {
   /** In the order in which they closed. */
   readonly #holds = new Map<object, Hold>()
   readonly #map: Pick<SlotMap, 'commands'>
+  #lastHold = 0
 
   constructor(map: Pick<SlotMap, 'commands'>) {
     this.#map = map
+  }
+
+  get isEmpty(): boolean {
+    return this.#holds.size === 0
   }
 
   hold(client: object, requests: Iterable<readonly Bytes[]>): void {
@@ -29,9 +46,9 @@ export class ClosingClients {
     for (const args of requests) {
       const command = factsOf(asciiLower(args[0]!), args, this.#map.commands)
       if (!command.isRead) for (const key of command.keys) keys.add(key)
-      isForAll ||= command.keys.length === 0 && this.#writes(command.name, args)
+      isForAll ||= command.keys.length === 0 && this.#writes(args)
     }
-    if (isForAll || keys.size > 0) this.#holds.set(client, { keys, isForAll, wakers: new Set() })
+    if (isForAll || keys.size > 0) this.#holds.set(client, { number: ++this.#lastHold, keys, isForAll, wakers: new Set() })
   }
 
   release(client: object): void {
@@ -40,21 +57,27 @@ export class ClosingClients {
     for (const wake of hold?.wakers ?? []) wake()
   }
 
-  /** @param wake is called when the wait is over */
-  mustWait(client: object, name: string, args: readonly Bytes[], wake: () => void): boolean {
-    if (this.#holds.size === 0) return false
-    const { keys } = factsOf(name, args, this.#map.commands)
-    if (keys.length === 0 && !this.#writes(name, args)) return false
+  /** @param wake is called when the wait may be over */
+  ticket(wake: () => void): Ticket {
+    return { lastHold: this.#lastHold, sinceMs: performance.now(), wake }
+  }
+
+  /** @param isClosing the request's own client has closed too */
+  mustWait({ lastHold, sinceMs, wake }: Ticket, args: readonly Bytes[], client: object, isClosing: boolean): boolean {
+    const leftMs = sinceMs + BETWEEN_CLOSING_MS - performance.now()
+    const { keys } = factsOf(asciiLower(args[0]!), args, this.#map.commands)
+    if ((isClosing && leftMs <= 0) || (keys.length === 0 && !this.#writes(args))) return false
     for (const [other, hold] of this.#holds) {
-      if (other === client) return false
+      if (other === client || hold.number > lastHold) return false
       if (!hold.isForAll && keys.length > 0 && !keys.some((key) => hold.keys.has(key))) continue
       hold.wakers.add(wake)
+      if (isClosing) setTimeout(wake, leftMs + 1)
       return true
     }
     return false
   }
 
-  #writes(name: string, args: readonly Bytes[]): boolean {
-    return isScript(name) || this.#map.commands.flagsOf(args).has('write')
+  #writes(args: readonly Bytes[]): boolean {
+    return this.#map.commands.flagsOf(args).has('write')
   }
 }

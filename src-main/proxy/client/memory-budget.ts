@@ -5,6 +5,9 @@ export const LEAST_CLIENT_MEMORY_MB = 8
 const MB = 1024 ** 2
 /** Data is copied on its way through the proxy, and freed some time after it has passed. */
 const COST_PER_BYTE = 3
+/** A client that has held more than this for a while is not just passing a large value on. */
+const SMALL_BYTES = 256 * 1024
+const LONG_MS = 1000
 /** What the proxy keeps beside the bytes of a command, and of each of its arguments. */
 const COMMAND_BYTES = 256
 const ARGUMENT_BYTES = 24
@@ -29,13 +32,13 @@ export function sizeBytesOf(args: readonly Bytes[]): number {
   return sizeBytes
 }
 
-/** Disconnects a client that uses more than its own limit, and the largest ones while all together use more than the total. */
+/** Disconnects a client that uses more than its own limit, and while all together use more than the total, those that have long held the most. */
 export class MemoryBudget {
   /** The part of the total that is set aside for scripts, in bytes of their text. */
   readonly scriptBytes: number
   readonly #totalMb: number
   readonly #clientMb: number
-  readonly #costs = new Map<MemoryUser, number>()
+  readonly #costs = new Map<MemoryUser, { costBytes: number; largeSinceMs: number | undefined }>()
   readonly #onPressure: (() => void) | undefined
   #usedBytes: number
 
@@ -47,12 +50,12 @@ export class MemoryBudget {
   }
 
   add(user: MemoryUser): void {
-    this.#costs.set(user, 0)
+    this.#costs.set(user, { costBytes: 0, largeSinceMs: undefined })
     this.check(user)
   }
 
   remove(user: MemoryUser): void {
-    this.#usedBytes -= this.#costs.get(user) ?? 0
+    this.#usedBytes -= this.#costs.get(user)?.costBytes ?? 0
     this.#costs.delete(user)
   }
 
@@ -62,21 +65,24 @@ export class MemoryBudget {
     if (this.#usedBytes > (this.#totalMb * MB) / 4) this.#onPressure?.()
     if (this.#usedBytes <= this.#totalMb * MB) return
     for (const each of this.#costs.keys()) this.#measure(each)
-    while (this.#usedBytes > this.#totalMb * MB) this.#disconnect(this.#largest(), `it was the largest when all clients together needed more than ${this.#totalMb} MB`)
+    while (this.#usedBytes > this.#totalMb * MB) this.#disconnect(this.#heaviest(), `it held much memory while all clients together needed more than ${this.#totalMb} MB`)
   }
 
   #measure(user: MemoryUser): number {
-    const before = this.#costs.get(user)
-    if (before === undefined) return 0
-    const cost = COST_PER_BYTE * user.heldBytes
-    this.#costs.set(user, cost)
-    this.#usedBytes += cost - before
-    return cost
+    const use = this.#costs.get(user)
+    if (use === undefined) return 0
+    const costBytes = COST_PER_BYTE * user.heldBytes
+    this.#usedBytes += costBytes - use.costBytes
+    use.costBytes = costBytes
+    use.largeSinceMs = costBytes < SMALL_BYTES ? undefined : (use.largeSinceMs ?? performance.now())
+    return costBytes
   }
 
   /** Of equal ones, the newest. */
-  #largest(): MemoryUser {
-    return [...this.#costs].reduce((largest, each) => (each[1] >= largest[1] ? each : largest))[0]
+  #heaviest(): MemoryUser {
+    const nowMs = performance.now()
+    const weighed = [...this.#costs].map(([user, { costBytes, largeSinceMs = nowMs }]) => ({ user, weight: costBytes * (1 + Math.min(LONG_MS, nowMs - largeSinceMs)) }))
+    return weighed.reduce((heaviest, each) => (each.weight >= heaviest.weight ? each : heaviest)).user
   }
 
   #disconnect(user: MemoryUser, reason: string): void {

@@ -45,6 +45,11 @@ export class Presence {
     return this.#retryCount > 0
   }
 
+  /** Whether it has waited for so long that it may have closed by now. */
+  get mayHaveGivenUp(): boolean {
+    return performance.now() - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly()
+  }
+
   /** To be called when the client begins to wait, and with each reply. */
   noteProgress(): void {
     this.#progressAtMs = performance.now()
@@ -63,7 +68,7 @@ export class Presence {
       this.#sentAllAtMs = performance.now()
       this.#timer = setTimeout(() => this.#onSilence(), STEP_MS)
     }
-    if (this.isRetrying || (performance.now() - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly())) this.#leave()
+    if (this.isRetrying || this.mayHaveGivenUp) this.#leave()
   }
 
   /** Waits before a command is tried again. @returns false if it must not be */
@@ -84,6 +89,7 @@ export class Presence {
     if (this.#state === 'gone') return
     this.#state = 'gone'
     this.#events.onGone()
+    this.#events.onRelease()
   }
 
   #onSilence(): void {

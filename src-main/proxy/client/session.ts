@@ -9,6 +9,8 @@ export interface Session {
   take(name: string, args: readonly Bytes[]): boolean
   /** Whether it waits for something that may never come. */
   readonly isBlocked: boolean
+  /** Whether requests that wait behind a silent node could still reach another. */
+  readonly outlivesNodes: boolean
   readonly heldBytes: number
   /** The commands of an open transaction. */
   readonly queued: readonly (readonly Bytes[])[]

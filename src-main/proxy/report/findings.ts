@@ -61,6 +61,16 @@ const RULES: readonly Rule[] = [
     advice: 'The example is the last reason. If it is memory, let the client read its replies and send less at once, or give the proxy more.',
   },
   {
+    code: 'not-available', level: 'problem', isAboutRouting: false, countOf: ({ notAvailable }) => notAvailable, holds: (count) => count > 0,
+    seen: 'Commands were refused because a single endpoint does not offer them',
+    advice: 'They are about one server. Send them to a node itself, or turn off what sends them.',
+  },
+  {
+    code: 'abandoned', level: 'problem', isAboutRouting: false, countOf: ({ abandoned }) => abandoned, holds: (count) => count > 0,
+    seen: 'Connections were closed while commands had to wait, which then did not run',
+    advice: 'Let the client read its replies before it closes, and give it a longer timeout if nodes are slow.',
+  },
+  {
     code: 'replica-moved', level: 'problem', isAboutRouting: true, countOf: ({ replicaMoved }) => replicaMoved, holds: (count, { commands }) => count >= 10 && count >= commands / 100,
     seen: 'Replicas sent commands on to their primaries',
     advice: 'That is normal right after a failover. At other times the client sends writes to replicas, or reads without READONLY.',
@@ -87,7 +97,7 @@ export function findingsOf(mode: ProxyMode, libraries: readonly LibraryFacts[], 
 function findingBy({ code, level, countOf, holds, seen, advice }: Rule, { name, counts, examples }: LibraryFacts, mode: ProxyMode): ProxyFinding[] {
   const count = countOf(counts)
   if (!holds(count, counts)) return []
-  const share = Math.min(1, count / Math.max(1, code === 'churn' || code === 'disconnected' ? counts.connections : counts.commands))
+  const share = Math.min(1, count / Math.max(1, ['churn', 'disconnected', 'abandoned'].includes(code) ? counts.connections : counts.commands))
   return [{ code, level, library: name, count, share, example: examples.get(code), seen, advice, setting: settingFor(name, code, mode) }]
 }
 

@@ -84,6 +84,15 @@ export class Recorder {
     visitor.library.examples.set('disconnected', reason)
   }
 
+  dropped({ library }: Visitor): void {
+    library.countSymptom('abandoned', performance.now())
+  }
+
+  refused({ library }: Visitor, { args }: CommandFacts): void {
+    for (const name of ['commands', 'errors', 'notAvailable'] as const) library.counts[name]++
+    library.noteExample('not-available', args)
+  }
+
   /** Libraries name themselves with CLIENT SETINFO, which counts also where the server is too old for it. */
   noteName(visitor: Visitor, [, subcommand = '', attribute = '', name]: readonly Bytes[]): void {
     if (name === undefined || !/^setinfo$/i.test(subcommand) || !/^lib-name$/i.test(attribute)) return

@@ -28,10 +28,15 @@ export interface ProxyCounts {
   readonly shortConnections: number
   /** Connections that the proxy closed for what their clients did, such as using too much memory. */
   readonly disconnected: number
+  /** Connections that were closed while commands waited, which were then not sent. */
+  readonly abandoned: number
+  /** Commands that a single endpoint does not offer. */
+  readonly notAvailable: number
 }
 
 export type FindingCode =
-  | 'redirects' | 'stale-table' | 'moved-loop' | 'crossslot' | 'crossslot-script' | 'crossslot-transaction' | 'replica-moved' | 'replica-reads' | 'hot-slot' | 'hot-tag' | 'churn' | 'disconnected'
+  | 'redirects' | 'stale-table' | 'moved-loop' | 'crossslot' | 'crossslot-script' | 'crossslot-transaction' | 'replica-moved' | 'replica-reads' | 'hot-slot' | 'hot-tag'
+  | 'churn' | 'disconnected' | 'abandoned' | 'not-available'
 
 export interface ProxyFinding {
   readonly code: FindingCode
@@ -40,7 +45,7 @@ export interface ProxyFinding {
   /** The client library, as it names itself; empty if it doesn't, or if the finding is about all of them. */
   readonly library: string
   readonly count: number
-  /** Of the commands, or for `churn` and `disconnected` of the connections, from 0 to 1. */
+  /** Of the commands, or for `churn`, `disconnected` and `abandoned` of the connections, from 0 to 1. */
   readonly share: number
   /** The last command or key that showed it, fit for display. */
   readonly example: string | undefined

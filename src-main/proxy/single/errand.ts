@@ -47,6 +47,8 @@ export class Errand implements Attempt, Waiter {
   /** The link of the last attempt. */
   link: NodeLink | undefined
   protected readonly sender: Sender
+  /** When its first attempt failed. In a pipeline, that may be long before its turn comes. */
+  #failedAtMs: number | undefined
   #onOutcome: ((errand: Errand) => void) | undefined
 
   /** @param node if it is not the owner of the command's slot */
@@ -88,12 +90,11 @@ export class Errand implements Attempt, Waiter {
   /** Goes on from the last attempt, if there was one, until there is a reply for the application. */
   async finish(): Promise<Bytes> {
     if (this.outcome === undefined) await this.attempt()
-    const startedAtMs = performance.now()
     for (let retries = 0; ; retries++) {
       const reply = this.reply ?? this.hopelessReply()
       if (reply !== undefined) return reply
       if (!(await this.#isFromNode())) return this.outcome as Bytes
-      if (performance.now() - startedAtMs > PATIENCE_MS || !(await this.#waitForRetry(retries))) return this.lastReply()
+      if ((retries > 0 && this.#waitedMs > PATIENCE_MS) || !(await this.#waitForRetry(retries))) return this.lastReply()
       this.#chooseNode()
       await this.attempt()
     }
@@ -103,7 +104,8 @@ export class Errand implements Attempt, Waiter {
     const { sender } = this
     this.outcome = reply
     sender.replyBytes += reply.length
-    sender.port.hasLogin ||= !isError(reply)
+    if (isError(reply)) this.#failedAtMs ??= performance.now()
+    else sender.port.hasLogin = true
     sender.parts.recorder.hop(this, reply, performance.now())
     this.#onOutcome!(this)
   }
@@ -111,6 +113,7 @@ export class Errand implements Attempt, Waiter {
   onLost(failure: ConnectFailure, wasSent: boolean): void {
     const { parts, port } = this.sender
     this.outcome = { failure, wasSent }
+    this.#failedAtMs ??= performance.now()
     if (!wasSent && isOutOfReach(failure) && !(failure instanceof LinkClosed)) parts.recorder.outages.noteDown(this.node, this.sentAtMs)
     // That is how a blocked command ends when its client closes.
     if (!this.command.mayBlock || !port.presence.hasSentAll) parts.recorder.hop(this, failure, performance.now())
@@ -143,6 +146,10 @@ export class Errand implements Attempt, Waiter {
     link.send(this.command.args, this)
   }
 
+  get #waitedMs(): number {
+    return performance.now() - this.#failedAtMs!
+  }
+
   get #redirect(): Redirect | undefined {
     const { outcome, command, node } = this
     const redirect = typeof outcome === 'string' && isError(outcome) ? parseRedirect(messageOf(outcome), node.host) : undefined
@@ -166,6 +173,8 @@ export class Errand implements Attempt, Waiter {
     const { parts: { map }, port: { presence } } = this.sender
     const isRedirected = this.#redirect !== undefined
     if (isRedirected && retries < QUICK_HOPS) return !presence.isGone
+    // It has waited behind an earlier command, which has read the table.
+    if (retries === 0 && this.#waitedMs > MOST_PAUSE_MS) return presence.mayRetryAfter(() => Promise.resolve())
     const isUnserved = !isRedirected && !(typeof this.outcome === 'string' && this.outcome.startsWith('-TRYAGAIN'))
     return presence.mayRetryAfter(async () => {
       await delay(Math.min(MOST_PAUSE_MS, 2 ** retries))

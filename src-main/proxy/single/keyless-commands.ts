@@ -83,10 +83,15 @@ export function runKeyless(command: CommandFacts, courier: Courier): Promise<Byt
   return way === undefined ? notAvailable(command) : way(command, courier)
 }
 
+const NOT_AVAILABLE = 'through a single endpoint: there are several servers behind it'
 const CONTAINERS: ReadonlySet<string> = new Set(['object', 'xinfo', 'xgroup', 'memory', 'script', 'function', 'pubsub', 'config', 'client', 'acl'])
 
 /** For commands about one server, where the application believes that there is only one. */
 export function notAvailable({ name, args }: CommandFacts, where = ''): Bytes {
   const words = asciiUpper(args.slice(0, CONTAINERS.has(name) ? 2 : 1).join(' ').slice(0, 64))
-  return errorReply(`ERR ${words} is not available ${where}through a single endpoint: there are several servers behind it`)
+  return errorReply(`ERR ${words} is not available ${where}${NOT_AVAILABLE}`)
+}
+
+export function isNotAvailable(reply: Bytes): boolean {
+  return isError(reply) && reply.endsWith(`${NOT_AVAILABLE}\r\n`)
 }

@@ -8,7 +8,7 @@ import { arrayReply, bulkReply, errorReply, failureReply, isError, OK } from '..
 import type { Visitor } from '../report/recorder.ts'
 import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
-import { notAvailable, runKeyless } from './keyless-commands.ts'
+import { isNotAvailable, notAvailable, runKeyless } from './keyless-commands.ts'
 import { Pipeline } from './pipeline.ts'
 import { canBeSplit, runSplit } from './split-commands.ts'
 import { type Kind, Subscriptions } from './subscriptions.ts'
@@ -22,6 +22,7 @@ const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe
 
 /** One connection of a client that takes the cluster for a single server. */
 export class SingleSession implements Session {
+  readonly outlivesNodes = true
   isBlocked = false
   readonly #port: ClientPort
   readonly #courier: Courier
@@ -79,9 +80,14 @@ export class SingleSession implements Session {
     return this.#subscriptions.isActive && this.#courier.greeting.protocol === 2
   }
 
-  #runAlone({ mayBlock }: CommandFacts, reply: Promise<Bytes> | Bytes): void {
-    if (typeof reply === 'string') return this.#port.say(reply)
+  #runAlone(command: CommandFacts, reply: Promise<Bytes> | Bytes): void {
+    const { mayBlock } = command
     const turn = this.#port.nextTurn()
+    const answer = (bytes: Bytes): void => {
+      if (isNotAvailable(bytes)) this.#courier.parts.recorder.refused(this.#courier.visitor, command)
+      this.#port.answer(turn, bytes)
+    }
+    if (typeof reply === 'string') return answer(reply)
     this.#isBusy = true
     this.isBlocked = mayBlock
     void reply.catch(failureReply).then((bytes) => {
@@ -90,7 +96,7 @@ export class SingleSession implements Session {
       this.#isBusy = this.isBlocked = false
       this.#courier.replyBytes = 0
       this.#courier.blockedLink = undefined
-      this.#port.answer(turn, bytes)
+      answer(bytes)
     })
   }
 

@@ -178,13 +178,20 @@ export class Subscriptions {
     link.takesPush = (reply) => this.#takePush(reply, link)
     link.onClosed((failure) => {
       this.#links.delete(node)
-      if (!this.isActive || failure instanceof LinkClosed) return
-      // To subscribe again would hide that the node has thrown messages away (client-output-buffer-limit).
-      if (link.isOpen && this.#port.links.wasPausedRecently) this.#port.disconnect('it read its messages too slowly, and a node has dropped its subscriptions')
-      else void parts.map.refresh()
+      if (!this.isActive || this.#port.isClosed || failure instanceof LinkClosed) return
+      const hadSubscriptions = Object.values(this.#held).some((held) => [...held.values()].some((links) => links.has(link)))
+      if (hadSubscriptions) void this.#disconnectIfAlive(node)
+      void parts.map.refresh()
     })
     this.#links.set(node, link)
     return link
+  }
+
+  /** A node that still runs has dropped the subscriber on purpose. To subscribe again would hide that messages were thrown away. */
+  async #disconnectIfAlive(node: NodeAddress): Promise<void> {
+    const link = this.#port.links.open(node, this.#courier.greeting)
+    const isAlive = await link.ask(['PING']).then(() => true, (failure: unknown) => failure instanceof GreetingRefused).finally(() => link.close())
+    if (isAlive && !this.#port.isClosed) this.#port.disconnect('a node has dropped its subscriptions, as it does when messages are read too slowly or rights change')
   }
 
   #takePush(reply: Bytes, link: NodeLink): boolean {

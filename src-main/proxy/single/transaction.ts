@@ -81,7 +81,7 @@ export class Transaction {
   }
 
   queue(command: CommandFacts, isRouted: boolean): Bytes {
-    const refusal = command.slot === 'mixed' ? CROSSSLOT : isRouted || QUEUED_WITHOUT_KEYS.has(command.name) ? undefined : notAvailable(command, 'in a transaction ')
+    const refusal = command.slot === 'mixed' ? this.#refuseCrossSlot({ ...command, name: 'exec' }) : isRouted || QUEUED_WITHOUT_KEYS.has(command.name) ? undefined : notAvailable(command, 'in a transaction ')
     if (refusal !== undefined) this.spoil()
     else if (!this.#isSpoilt) {
       this.#queued!.push(command)

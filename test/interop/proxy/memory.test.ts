@@ -52,8 +52,8 @@ describe.skipIf(process.platform !== 'linux' || isKindMissing('redis-7.4', 'the 
     expect(grownMb).toBeLessThan(256)
     stalled![0]!.socket.resume()
     await until('a stalled subscriber is told that it has missed messages', () => stalled![0]!.isClosed)
-    if (mode === 'single') expect(stalled![0]!.replies.at(-1)).toContain('it read its messages too slowly')
-    if (mode === 'single') expect(proxy.process.output()).toMatch(/Disconnected 127.0.0.1:\d+: it was the largest when all clients together needed more than 256 MB/)
+    if (mode === 'single') expect(stalled![0]!.replies.at(-1)).toContain('a node has dropped its subscriptions')
+    if (mode === 'single') expect(proxy.process.output()).toMatch(/Disconnected 127.0.0.1:\d+: it held much memory while all clients together needed more than 256 MB/)
   })
 
   it('disconnects a client that needs more than its own limit, and tells it why', async () => {

@@ -40,6 +40,26 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     expect(acknowledged.every((attempts) => attempts > 2)).toBe(true)
   })
 
+  it('a single endpoint drops a long pipeline whose client has given up, and gets a waiting one through at once', async () => {
+    const cluster = await startCluster(1)
+    const { port } = await proxyFor('single', [cluster.address(0)])
+    const [impatient, patient] = [clientAt(port), clientAt(port)]
+    for (const client of [impatient, patient]) await client.say('GET a', 'GET b')
+    await cluster.nodes[2]!.call('wait', 1, 5000)
+    cluster.nodes[2]!.process.child.kill('SIGSTOP')
+    onTestFinished(() => void cluster.nodes[2]!.process.child.kill('SIGKILL'))
+    const reads = Array.from({ length: 1000 }, (_, at) => `GET {a}${at}`)
+    const answered = patient.say(...reads)
+    await impatient.flood(['SET', 'a', 'x'.repeat(1000)], 3000)
+    impatient.write('SET b abandoned')
+    await delay(1000)
+    impatient.close()
+    expect(await clientAt(port).ask('SET b acknowledged')).toBe('+OK')
+    expect(new Set(await answered)).toEqual(new Set(['$-1']))
+    await delay(1000)
+    expect(await cluster.nodes[0]!.call('get', 'b')).toBe('acknowledged')
+  })
+
   it('the report names the failover, and blames the client for nothing that follows from it', async () => {
     const cluster = await startCluster(1)
     const proxy = await proxyFor('recording', [cluster.address(0)])
@@ -79,6 +99,21 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail')).each(MOD
     const sent = hasty.sayLast(...Array.from({ length: 50 }, () => ['MULTI', 'INCR b', 'EXEC']).flat())
     await until('its first commands are answered', () => hasty.replies.length > 0 || hasty.isClosed)
     expect([await reader.ask('GET b'), (await sent).length]).toEqual(['$2\r\n50', 150])
+  })
+
+  it('has nothing run that a paused node had put off, and all that it sent without a wait for replies', async () => {
+    const cluster = await startCluster(0)
+    const node = cluster.nodes[0]!
+    const port = portFor(await proxyFor(mode, [cluster.address(0)]), node)
+    const impatient = clientAt(port)
+    await impatient.ask('GET b')
+    await node.call('client', 'pause', 60_000, 'write')
+    expect(await impatient.ask('INCR b', 400)).toBe(LATE)
+    impatient.close()
+    await until('the node has dropped it', async () => (await node.text('info', 'clients')).includes('blocked_clients:0'), 5000)
+    await node.call('client', 'unpause')
+    for (let count = 0; count < 200; count++) await delay(2, clientAt(port).socket.end('INCR b\r\n'))
+    await until('each has run', async () => (await clientAt(port).ask('GET b')) === '$3\r\n200')
   })
 })
 

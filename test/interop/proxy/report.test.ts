@@ -21,10 +21,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
   it('the report names the keys of a refused transaction, and has advice that fits scripts and queues', async () => {
     const proxy = await proxyFor('single', [`127.0.0.1:${node.port}`])
     await clientAt(proxy.port).say('CLIENT SETINFO lib-name redis-py', 'MULTI', 'SET a 1', 'SET {a}2 1', 'SET b 1', 'EXEC')
-    await clientAt(proxy.port).say('CLIENT SETINFO lib-name ioredis', 'EVAL return 2 bull:q:wait bull:q:meta', ...Array.from({ length: 100 }, () => 'LLEN bull:{q}:wait'))
+    await clientAt(proxy.port).say('CLIENT SETINFO lib-name ioredis', 'EVAL return 2 bull:q:wait bull:q:meta', 'CLIENT LIST', ...Array.from({ length: 100 }, () => 'LLEN bull:{q}:wait'))
     expect((await proxy.stop()).findings).toEqual([
       expect.objectContaining({ code: 'crossslot-script', library: 'ioredis', advice: expect.stringContaining('prefix') }),
       expect.objectContaining({ code: 'crossslot-transaction', example: 'MULTI ... a ... b ... EXEC', setting: 'client.pipeline(transaction=False)' }),
+      expect.objectContaining({ code: 'not-available', example: 'CLIENT LIST' }),
       expect.objectContaining({ code: 'hot-tag', level: 'note', advice: expect.stringContaining('keep the tag') }),
     ])
   })

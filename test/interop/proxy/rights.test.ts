@@ -1,6 +1,10 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { makeCertificates } from '../../support/certificates.ts'
+import { freePorts } from '../../support/free-ports.ts'
+import { isMissing, slotscope } from '../../support/program.ts'
+import { startNodes, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
@@ -69,6 +73,12 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await clientAt(port).say('RPUSH b y', 'LLEN b')).toEqual([':1', ':1'])
     })
 
+    it('is not opened to others while the default user needs no password', async () => {
+      await everywhere('ACL SETUSER app on >pw +cluster +command')
+      const args = ['proxy', ...(mode === 'single' ? ['--single'] : []), '--port', '0', '--bind', '0.0.0.0', '--user', 'app', cluster.address(0)]
+      expect(await slotscope(args, { env: { REDISCLI_AUTH: 'pw' }, timeoutMs: 20_000 })).toMatchObject({ code: 1, stderr: expect.stringContaining('asks for none') })
+    })
+
     it('follows no redirect that a script has made up', async () => {
       let visits = 0
       const elsewhere = createServer((socket) => void (visits++, socket.destroy()))
@@ -103,7 +113,14 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       const listener = clientAt(port)
       await listener.say('HELLO 3 AUTH app pw', 'SUBSCRIBE secret')
       await everywhere('ACL SETUSER app resetchannels')
-      expect(await listener.read(2)).toEqual([expect.stringMatching(/closed this connection: .*secret.*NOPERM/), CLOSED])
+      expect(await listener.read(2)).toEqual([expect.stringMatching(/closed this connection: a node (has dropped|refused) its subscription/), CLOSED])
+    })
+
+    it('does not hide that a node has dropped a subscriber', async () => {
+      const listener = clientAt(await start())
+      await listener.ask('SUBSCRIBE news')
+      await everywhere('CLIENT KILL TYPE pubsub')
+      expect(await listener.read(2)).toEqual([expect.stringContaining('a node has dropped its subscriptions'), CLOSED])
     })
 
     it('has each node check the login', async () => {
@@ -133,5 +150,24 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       const sha = (await client.ask(['SCRIPT', 'LOAD', `redis.call("incr", KEYS[1]) return redis.error_reply("${error}")`])).slice(-40)
       expect(await client.say(`EVALSHA ${sha} 1 a`, 'GET a')).toEqual([`-${error}`, '$1\r\n1'])
     })
+  })
+})
+
+describe.each(['valkey-9', 'redis-8.8'] as const)('a node of %s that takes a certificate for a login', (kind) => {
+  it.skipIf(isKindMissing(kind, 'certificates as logins') || isMissing('openssl', 'certificates as logins'))('does not take that of the proxy for its clients', async () => {
+    const files = makeCertificates()
+    onTestFinished(() => files.remove())
+    const [tlsPort] = await freePorts(1)
+    const tls = ['--tls-port', String(tlsPort), '--tls-cluster', 'yes', '--tls-cert-file', files.certFile, '--tls-key-file', files.keyFile, '--tls-ca-cert-file', files.caFile, '--tls-auth-clients-user', 'CN']
+    const node = (await startNodes(kind, 1, ['--cluster-enabled', 'yes', '--save', '', '--user', 'client', 'on', '>pw', '~*', '+@all', ...tls]))[0]!
+    onTestFinished(() => node.stop())
+    await node.call('cluster', 'addslotsrange', 0, 16383)
+    await untilClusterOk([node])
+    await node.call('config', 'set', 'requirepass', 'secret')
+    const toNode = ['--tls', '--cacert', files.caFile, '--cert', files.clientCertFile, '--key', files.clientKeyFile, `127.0.0.1:${tlsPort}`]
+    for (const mode of MODES) {
+      expect(await clientAt((await proxyFor(mode, toNode)).port).say('GET a', 'AUTH secret', 'ACL WHOAMI')).toEqual([refused('NOAUTH'), '+OK', '$7\r\ndefault'])
+      expect(await clientAt((await proxyFor(mode, ['--lend-login', ...toNode])).port).ask('ACL WHOAMI')).toBe('$6\r\nclient')
+    }
   })
 })

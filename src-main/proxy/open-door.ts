@@ -1,0 +1,38 @@
+import { formatAddress, isLoopback } from '../explorer/address.ts'
+import type { Credentials } from '../explorer/credentials.ts'
+import type { ProxyLogin } from './gate.ts'
+import { type ListenPlace, ProxyRefusal } from './listener.ts'
+import { NodeLink } from './node-link.ts'
+import type { ProxyParts } from './proxy-parts.ts'
+import { failureReply, isError } from './replies.ts'
+
+/* On another address than loopback, others could use what the proxy has: its login, its tunnel, its place in the network. */
+
+interface Door {
+  readonly place: ListenPlace
+  readonly login: ProxyLogin
+  readonly credentials?: Credentials | undefined
+}
+
+const ADVICE = 'Give the proxy one, or let it ask for client certificates.'
+
+/** @throws ProxyRefusal */
+export function refuseOpenDoor({ place, login, credentials }: Door): void {
+  const hasPassword = login.kind === 'lent' ? login.password !== undefined : credentials?.password !== undefined
+  if (isOpenToOthers(place) && !hasPassword) throw new ProxyRefusal(`On ${place.host} anybody could reach the cluster without a password. ${ADVICE}`)
+}
+
+/** That the proxy's user has a password doesn't mean that the default user has. @throws ProxyRefusal */
+export async function refuseOpenNodes({ place, login }: Door, { map, path, greeting }: ProxyParts): Promise<void> {
+  if (!isOpenToOthers(place) || login.kind === 'lent') return
+  const replies = await Promise.all(map.listed.map((node) => {
+    const link = new NodeLink(node, path, greeting, () => undefined)
+    return link.ask(['PING']).catch(failureReply).finally(() => link.close())
+  }))
+  const open = map.listed[replies.findIndex((reply) => !isError(reply))]
+  if (open !== undefined) throw new ProxyRefusal(`On ${place.host} anybody could reach the cluster without a password, since ${formatAddress(open)} asks for none. ${ADVICE}`)
+}
+
+function isOpenToOthers({ host, tls }: ListenPlace): boolean {
+  return !isLoopback(host) && tls?.ca === undefined
+}
