@@ -94,9 +94,7 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
     ...clientRedirectCalls(clientRedirects),
     ...labCalls(lab, connections),
     ...partitionCalls(connections, keySets),
-    ...proxyCalls(new Proxies(connections)),
-    ...deployCalls(connections),
-    ...reviewCalls(),
+    ...applicationCalls(connections),
     ...drillCalls(rehearsals),
     ...gossipCalls(gossip),
     ...dataCalls(grounds, bulk),
@@ -121,6 +119,10 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
 
   const parts = { connections, sandboxes, terminals, changes, bulk }
   return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts, rehearsals) }
+}
+
+function applicationCalls(connections: Connections) {
+  return { ...proxyCalls(new Proxies(connections)), ...deployCalls(connections), ...reviewCalls() }
 }
 
 function dataCalls(grounds: Grounds, bulk: BulkJobs) {
