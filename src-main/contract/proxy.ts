@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
-import type { MEMORY_MB } from '../proxy/client/memory-budget.ts'
+import type { MEMORY_MB } from '../proxy/client/memory-limits.ts'
 import type { ProxyMode, ProxyReport } from '../proxy/report/report-data.ts'
 import { id, port } from './fields.ts'
 

@@ -1,7 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { MEMORY_MB } from './memory-limits.ts'
 
-export const MEMORY_MB = { least: 32, usual: 256, most: 65_536 } as const
-export const LEAST_CLIENT_MEMORY_MB = 8
 const MB = 1024 ** 2
 /** Data is copied on its way through the proxy, and freed some time after it has passed. */
 const COST_PER_BYTE = 3
