@@ -14,6 +14,6 @@ export async function runClusterManager(subcommand: string, options: CliOptions,
   const words = (await commandArguments(options, io)).map(textFromRawBytes)
   // With an option of trib's own, such as --drain or --live, it is no script for redis-cli.
   const isUnasked = UNASKED.includes(subcommand) && words.every((word) => !word.startsWith('--') || word.startsWith('--cluster-'))
-  const exitCode = await tribCommand([subcommand, ...words, ...(isUnasked ? ['--cluster-yes'] : [])], io, linkAccess(options))
+  const exitCode = await tribCommand([subcommand, ...words, ...(isUnasked ? ['--cluster-yes'] : [])], io, linkAccess(options), options.db)
   return Math.min(exitCode, 1)
 }

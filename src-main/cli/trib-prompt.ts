@@ -22,6 +22,7 @@ export function promptTrib(access: TribAccess, env: Readonly<Record<string, stri
         return () => dialog.signal.removeEventListener('abort', stop)
       },
       env,
+      database: dialog.database,
       access
     })
   }

@@ -5,7 +5,7 @@ import type { Emit } from '../contract/session.ts'
 import type { ChangeInfo, ChangeOrigin, SourceLogin } from '../contract/trib.ts'
 import { NetworkPath } from '../explorer/connect/network-path.ts'
 import { restartMember } from '../sandbox/restart-member.ts'
-import { backupPath, carryOutSaved, ChangeRun, DEFAULT_MOVE_SETTINGS, folderOfJournal, knownBackups, listAllJournals, makeChange, previewChange, readOperationLog, resumeOperation, rollBackOperation, runsWithoutPlan } from '../trib/api.ts'
+import { backupPath, carryOutSaved, ChangeRun, DEFAULT_MOVE_SETTINGS, folderOfJournal, knownBackups, listAllJournals, makeChange, previewChange, readOperationLog, refuseImportInto, resumeOperation, rollBackOperation, runsWithoutPlan } from '../trib/api.ts'
 import type { ChangeRequest, JournalPlace, OperationPlan, RunHandles, RunStart, WantedChange } from '../trib/api.ts'
 import { fieldOfRefusal } from './change-fields.ts'
 import { endedOf, isAbout, isReversible, originOf, unfinishedOf } from './change-journals.ts'
@@ -68,7 +68,11 @@ export class Changes {
     const login = wanted.kind === 'import' ? wanted.login : undefined
     const moveSettings = { ...DEFAULT_MOVE_SETTINGS, ...settings, replace: settings?.replace === true, moveBigKeys: settings?.moveBigKeys === true }
     const request = { ...this.#requestFor(connectionId, login), settings: moveSettings }
-    const { preview, plan } = await refusing(previewChange(wanted, request), (refusal) => fieldOfRefusal(wanted, refusal))
+    const previewed = async (): ReturnType<typeof previewChange> => {
+      if (wanted.kind === 'import') refuseImportInto(this.#connections.get(connectionId).info.db ?? 0)
+      return previewChange(wanted, request)
+    }
+    const { preview, plan } = await refusing(previewed(), (refusal) => fieldOfRefusal(wanted, refusal))
     const planId = randomUUID()
     this.#plans.set(planId, { connectionId, wanted, plan, login, request: { ...request, command: preview.command } })
     forgetOldest(this.#plans, MOST_PLANS, () => true)

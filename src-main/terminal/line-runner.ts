@@ -159,6 +159,7 @@ export class LineRunner {
     try {
       await trib(args, {
         signal,
+        database: this.state.wantedDb,
         print: (line) => screen.notice(`${line}\n`),
         progress: (progress) => reader.progress?.(progress),
         ask: async (question) => (signal.aborted ? undefined : reader.ask?.(question))

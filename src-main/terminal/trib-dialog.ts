@@ -8,6 +8,8 @@ export interface TribDialog {
   progress(progress: Progress): void
   /** Asks the user for a line. @returns undefined when there will be no answer */
   ask(question: string): Promise<string | undefined>
+  /** The database of the prompt. */
+  readonly database?: number | undefined
   /** Aborted by Ctrl-C. The subcommand then stops at the next safe point. */
   readonly signal: AbortSignal
 }

@@ -1,4 +1,5 @@
 export { checkCluster, type CheckRequest, type CheckResult } from './subcommands/check.ts'
+export { refuseImportInto } from './databases.ts'
 export { createCluster, type CreatedNode, type CreateRequest, type CreateResult } from './subcommands/create.ts'
 export { clusterInfo, type InfoRequest, type InfoResult } from './subcommands/info.ts'
 export { reshard, type ReshardRequest } from './subcommands/reshard.ts'

@@ -83,3 +83,8 @@ export async function limitToVisibleDatabase(node: TribNode): Promise<string | u
   node.assumeOneDatabase()
   return `This user may not select other databases at ${node.name}. If they have keys, those are left out.`
 }
+
+/** An import writes to database 0, which must not surprise a user who has chosen another. @throws TribRefusal */
+export function refuseImportInto(database: number): void {
+  if (database !== 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] This import writes to database 0, but database ${database} is chosen. Choose database 0, or copy the keys with Keys › Bulk work.`])
+}

@@ -144,7 +144,7 @@ describe('the preview', () => {
     cluster.lone.keysIn(5).set('c', 'x')
     const { preview: seen, plan } = await preview({ kind: 'import', source, way, db: 2 })
     expect([seen.keyCount, plan!.steps, wordsOfPlan(plan!), cluster.lone.openConnections]).toMatchObject([2, [step], ['import the keys of 127.0.0.1:7000'], 0])
-    expect(seen.warnings).toEqual(['Keys of database 5 are not copied. A cluster has only database 0.', 'Clients of this server have used MOVE, which a cluster refuses.'])
+    expect(seen.warnings).toEqual(['Keys of database 5 are not copied. An import copies one database, into database 0.', 'Clients of this server have used MOVE, which a cluster refuses.'])
   })
 
   it('of a backup counts the keys of primaries, and makes no folder', async () => {

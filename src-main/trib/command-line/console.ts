@@ -20,6 +20,8 @@ export interface TribConsole {
   readonly env: Readonly<Record<string, string | undefined>>
   /** Credentials and connection settings to use if the options give none. */
   readonly access?: TribAccess | undefined
+  /** The database of the prompt or the connection. */
+  readonly database?: number | undefined
   /** Restarts the nodes that this program runs itself. */
   readonly restartNode?: RestartNode | undefined
 }

@@ -1,3 +1,4 @@
+import { refuseImportInto } from '../databases.ts'
 import { importKeysFrom } from '../subcommands/import.ts'
 import { importLiveFrom } from '../subcommands/import-live.ts'
 import { nodeOperand, numberOption, seedOperand, UsageError } from './arguments.ts'
@@ -14,6 +15,7 @@ export const importCommand: Subcommand = {
   options: [option.IMPORT_FROM, option.FROM_USER, option.FROM_PASS, option.FROM_ASKPASS, option.FROM_DB, option.COPY, ...LIVE_OPTIONS, ...option.MOVE_OPTIONS],
   seed: 'alone',
   async run(session) {
+    refuseImportInto(session.database)
     if (session.has('live')) return importLive(session)
     const { options } = session.args
     const foreign = LIVE_OPTIONS.find(({ name }) => options.has(name))

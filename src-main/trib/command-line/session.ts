@@ -54,6 +54,11 @@ export class TribSession {
     return this.abort.signal
   }
 
+  /** The database that the user has chosen. */
+  get database(): number {
+    return this.console.database ?? 0
+  }
+
   /** Credentials and TLS settings from the options, or else from the console. The console's network path is used either way. @throws UsageError */
   get access(): TribAccess {
     const { options } = this.args

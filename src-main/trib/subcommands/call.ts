@@ -12,6 +12,8 @@ export interface CallRequest extends TribAccess {
   readonly seed: NodeAddress
   readonly command: readonly string[]
   readonly only?: 'masters' | 'replicas' | undefined
+  /** Default: 0. */
+  readonly database?: number | undefined
   readonly onEvent: TribListener
 }
 
@@ -20,14 +22,16 @@ export interface CallRequest extends TribAccess {
  * @throws TribRefusal
  */
 export async function callEverywhere(request: CallRequest): Promise<readonly { readonly address: string; readonly reply: RespValue }[]> {
-  const { command, only, onEvent } = request
+  const { command, only, database = 0, onEvent } = request
   const view = await loadCluster(request.seed, request)
   try {
-    onEvent({ kind: 'step', text: `Calling ${command.join(' ')}` })
+    onEvent({ kind: 'step', text: `Calling ${command.join(' ')}${database === 0 ? '' : ` in database ${database}`}` })
     const isAsked = ({ role }: ClusterNodeLine): boolean => only === undefined || (role === 'replica') === (only === 'replicas')
     const asked = view.loaded.filter(({ myself }) => isAsked(myself))
     const args = command.map(bytesFromText)
-    const replies = await Promise.all(asked.map(({ node }) => node.send(args)))
+    // No node gets the command unless all have the database.
+    const selected = await Promise.all(asked.map(({ node }) => node.inDatabase(database)))
+    const replies = await Promise.all(selected.map((node) => node.send(args)))
     for (const [i, reply] of replies.entries()) onEvent({ kind: 'note', text: `${asked[i]!.node.name}: ${replyText(reply)}` })
     for (const { line } of view.missing) if (isAsked(line)) onEvent({ kind: 'warning', text: `${formatAddress(line.address)} cannot be reached, and did not get the command.` })
     return asked.map(({ node }, i) => ({ address: node.name, reply: replies[i]! }))

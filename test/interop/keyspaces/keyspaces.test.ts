@@ -149,6 +149,17 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
       expect(await run(connectionId, { kind: 'delete', filter: ALL }, { db: 3 })).toMatchObject({ state: 'complete', total: { done: 6 } })
       await cli(['-p', first.port, '-n', 2, ':masters', 'flushdb'])
       expect(await Promise.all(nodes.map(keyCounts))).toEqual([{ 0: 3 }, { 0: 3 }])
+
+      await Promise.all([fillDatabase(first, 3, '{b}', 2), fillDatabase(second, 3, '{a}', 2)])
+      expect((await cli(['-c', '-p', first.port], 'select 3\ntrib call flushdb\n')).stdout).toContain('Calling flushdb in database 3')
+      const inThree = await connect(first.port, { db: 3 })
+      await typeInTerminal({ connectionId: inThree }, 'trib call dbsize', /in database 3[^]*: 0/)
+      const source = await twoDatabases()
+      const refusal = 'This import writes to database 0, but database 3 is chosen'
+      expect(await refusalOf(page.call('trib.plan', { connectionId: inThree, wanted: { kind: 'import', source: at(source.port), way: 'copy' } }))).toContain(refusal)
+      const { code, stdout, stderr } = await cli(['-n', 3, '--cluster', 'import', `127.0.0.1:${first.port}`, '--cluster-from', `127.0.0.1:${source.port}`, '--cluster-copy'])
+      expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(refusal)])
+      expect(await Promise.all(nodes.map(keyCounts))).toEqual([{ 0: 3 }, { 0: 3 }])
     })
   })
 

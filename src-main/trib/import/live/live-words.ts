@@ -133,7 +133,7 @@ export function clusterWarnings(stats: ReadonlyMap<string, string>, databases: r
       .join(', ')
   const [several, refused] = [used(SEVERAL_KEYS), used(REFUSED)]
   return [
-    ...(databases.length === 0 ? [] : [`Keys of database ${databases.join(', ')} are not copied. A cluster has only database 0.`]),
+    ...(databases.length === 0 ? [] : [`Keys of database ${databases.join(', ')} are not copied. An import copies one database, into database 0.`]),
     ...(several === ''
       ? []
       : [`Clients of this server have used ${several}. In a cluster, all keys of one such command must have the same hash tag.`]),

@@ -53,7 +53,7 @@ describe('commands of which servers tell nothing', () => {
 
   it('that a cluster refuses are named once, and so are databases', () => {
     expect(clusterWarnings(stats('get', 'mset', 'eval', 'move'), [1, 3])).toEqual([
-      'Keys of database 1, 3 are not copied. A cluster has only database 0.',
+      'Keys of database 1, 3 are not copied. An import copies one database, into database 0.',
       'Clients of this server have used MSET, EVAL. In a cluster, all keys of one such command must have the same hash tag.',
       'Clients of this server have used MOVE, which a cluster refuses.',
     ])
