@@ -5,7 +5,6 @@ import { Job } from '../keys/bulk/job.ts'
 import { shownName } from '../keys/bulk/ledger.ts'
 import { Preview } from '../keys/bulk/preview.ts'
 import { reportTable } from '../keys/bulk/report-table.ts'
-import { watchSource } from '../keys/bulk/source-remarks.ts'
 import { Spool } from '../keys/bulk/spool.ts'
 import { BulkRefusal } from '../keys/bulk/trouble.ts'
 import { workOf } from '../keys/bulk/work-of.ts'
@@ -77,8 +76,7 @@ export class BulkJobs {
     const from = source.reachOf(keyspace).pinned()
     const sameKeyspace = target === source ? from.keyspace : undefined
     const to = target && connections.reachForChange(target.connectionId, order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace).pinned()
-    const afterScan = order.kind === 'export' || order.kind === 'copy' ? watchSource(from) : undefined
-    const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: from, target: to, targetName: target?.info.name, afterScan })
+    const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: from, target: to, targetName: target?.info.name })
     const work = await workOf(job.options, () => this.#takeSpool(sessionId))
     this.dismiss(sessionId)
     const ended = this.#follow(job.run(work), () => this.tell())

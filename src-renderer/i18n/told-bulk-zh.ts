@@ -93,6 +93,8 @@ const OF_FILES: readonly Rule[] = [
   [/^its ttl looks like a Unix time.*$/, 'ttl 像是 Unix 时间，而它应当是键剩余的秒数'],
   [/^its expiry is not a Unix time in milliseconds.*$/, '过期时间不是以毫秒计的 Unix 时间（如 1900000000000）'],
   [/^it has a field or member twice.*$/, '同一个字段或成员出现两次，且值不同'],
+  [/^it looks like a row, but stands above the header.*$/, '这一行像是数据，却在表头之上；请把表头移到最前，或删除这一行'],
+  [/^this file joins exports of different databases.*$/, '此文件拼接了不同数据库或哨兵组的导出；请分别导入。'],
   [/^it repeats the header$/, '这一行与表头相同'],
   [/^a later line has the same key$/, '后面有一行的键与它相同'],
   [/^the file has to be chosen again$/, '请重新选择文件。'],

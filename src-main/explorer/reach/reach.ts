@@ -118,6 +118,16 @@ export class Reach {
     return this.nodes.find((node) => sameAddress(node, address)) ?? { nodeId: '', host: address.host, port: address.port, role: 'unknown', shard: undefined, colorIndex: undefined }
   }
 
+  /**
+   * Whether what is written to a node now will last. A primary that sentinels replace takes writes for some seconds more, and then
+   * drops them, so without cluster mode its own word on its role counts for nothing.
+   */
+  staysPrimary(address: NodeAddress): boolean {
+    const { kind, sentinelGroups = [] } = this.topology
+    const node = [...this.primaries, ...this.nodes.filter(({ role }) => kind === 'cluster' && role === 'primary')].find((each) => sameAddress(each, address))
+    return node !== undefined && !sentinelGroups.some(({ primaryId, sentinels }) => primaryId === node.nodeId && sentinels.some(({ opinion }) => opinion?.isFailingOver === true))
+  }
+
   /** Something says that the picture is out of date. */
   lookAgain(): void {
     this.#options.watch.hurry(HURRY_MS)

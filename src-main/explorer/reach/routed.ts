@@ -23,6 +23,8 @@ export interface Routed {
   readonly at: NodeAddress | undefined
   /** Whether that node needed ASKING. */
   readonly isAsked: boolean
+  /** When its turn came, if it was answered. */
+  readonly sentAtMs?: number
 }
 
 export interface RouteOptions {
@@ -73,8 +75,10 @@ async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readon
   const at = legs[0]!.to
   const lineCount = legs.length + legs.filter(({ isAsked }) => isAsked).length
   let isSent = false
+  let sentAtMs = 0
   const send = (connection: NodeConnection): Promise<RespValue[]> => {
     isSent = connection.isOpen
+    sentAtMs = Date.now()
     // A command may work out a time to live when `args` is read, so that waits until its turn has come.
     return connection.pipeline(legs.flatMap(({ index, isAsked }) => (isAsked ? [['ASKING'], commands[index]!.args] : [commands[index]!.args])))
   }
@@ -82,7 +86,7 @@ async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readon
     const connection = await reach.sharedTo(at)
     const replies = await (speed === undefined ? send(connection) : reach.paceOf(at).take(speed, lineCount, () => send(connection)))
     let next = -1
-    return legs.map(({ isAsked }) => ({ reply: replies[(next += isAsked ? 2 : 1)]!, fate: 'answered', at, isAsked }))
+    return legs.map(({ isAsked }) => ({ reply: replies[(next += isAsked ? 2 : 1)]!, fate: 'answered', at, isAsked, sentAtMs }))
   } catch (error) {
     reach.lookAgain()
     const reply: RespValue = { type: 'error', message: bytesFromText(failureOfError(error, at).message) }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { formatAddress, sameAddress } from '../../explorer/address.ts'
+import { formatAddress } from '../../explorer/address.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import { displayText } from '../../explorer/display-text.ts'
@@ -90,12 +90,12 @@ export class Courier {
     const deliveries: Delivery[] = []
     let open = errands.map((_, index) => index)
     while (open.length > 0) {
-      const sentAtMs = Date.now()
+      const triedAtMs = Date.now()
       const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((words) => keyCommand(errands[index]!.key, words))), { speed: this.speed })
       let next = 0
       const troubled = open.filter((index) => {
         const own = routed.slice(next, (next += errands[index]!.commands.length))
-        deliveries[index] = deliveryOf(own, deliveries[index], sentAtMs)
+        deliveries[index] = deliveryOf(own, deliveries[index], triedAtMs)
         return own.some(mayPass) && errands[index]!.isOnce !== true
       })
       const shardOf = (index: number): string | undefined => this.labelOf(deliveries[index]!.at)?.shard
@@ -120,12 +120,13 @@ export class Courier {
     }))
   }
 
-  /** The nodes that have answered and then failed or lost their role. What they confirmed may be lost. */
+  /** The nodes that have answered and then failed, lost their role or are about to. What they confirmed may be lost. */
   async shakenNodes(): Promise<NodeLabel[]> {
     await this.reach.lookNow()
+    // That may have joined a look that had asked the sentinels before the last write.
+    if (this.reach.topology.sentinelGroups !== undefined) await this.reach.lookNow()
     const shaken = await Promise.all([...this.#answered.values()].map(async ({ node, contact }) => {
-      const isPrimary = [...this.reach.primaries, ...this.reach.nodes.filter(({ role }) => role === 'primary')].some((each) => sameAddress(each, node))
-      return isPrimary && (await this.#isSameProcess(node, await contact)) ? [] : [node]
+      return this.reach.staysPrimary(node) && (await this.#isSameProcess(node, await contact)) ? [] : [node]
     }))
     return shaken.flat()
   }
@@ -166,7 +167,8 @@ function mayPass({ fate, reply }: Routed): boolean {
   return fate !== 'answered' || (reply.type === 'error' && PASSING.test(reply.message))
 }
 
-function deliveryOf(own: readonly Routed[], before: Delivery | undefined, sentAtMs: number): Delivery {
+function deliveryOf(own: readonly Routed[], before: Delivery | undefined, triedAtMs: number): Delivery {
+  const sentAtMs = own.reduce((first, each) => Math.min(first, each.sentAtMs ?? triedAtMs), Infinity)
   const { reply, at, isAsked } = own.find((each) => each.reply.type === 'error') ?? own.at(-1)!
   const lost = own.find(({ fate }) => fate === 'lost')?.reply
   const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost.message) : undefined)

@@ -27,6 +27,10 @@ export function leastLength({ length = 0, fieldExpiries }: Extent, atMs: number)
   return Math.max(0, length - fieldExpiries.filter((expiresAtMs) => expiresAtMs <= atMs).length)
 }
 
+export function expiryCommand(key: Bytes, expiresAtMs: number | undefined): TimedCommand {
+  return expiresAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, { untilMs: expiresAtMs }]
+}
+
 /** A key that is being built under another name. */
 export class Draft implements Extent {
   readonly name: Bytes
@@ -48,7 +52,7 @@ export class Draft implements Extent {
   errandFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): Errand {
     const value = this.#withoutExpiredFields(piece.value)
     const measure = [LENGTH_COMMANDS.get(value.form) ?? 'EXISTS', this.name]
-    const commands = [...(piece.part === 1 ? [['DEL', this.name]] : []), ...fillCommands(this.name, value, lacking), ['PEXPIRE', this.name, DRAFT_TTL_MS], measure]
+    const commands = [...(piece.part === 1 ? [['DEL', this.name]] : []), ...fillCommands(this.name, value, lacking), ...this.#trialFor(piece), ['PEXPIRE', this.name, DRAFT_TTL_MS], measure]
     this.#sent = { value, commands }
     this.losses.push(...unreadParts(value), ...lossesWithout(lacking, value))
     return { key: this.name, commands, isOnce: piece.part > 1 }
@@ -70,6 +74,12 @@ export class Draft implements Extent {
     for (const expiresAtMs of fieldExpiriesOf(value)) this.fieldExpiries.push(expiresAtMs)
     this.losses.push(['deletedPending', repliesTo('XCLAIM', 'XNACK').filter((reply) => replyItems(reply)?.length === 0 || replyBytes(reply) === '0').length])
     return length === this.length || (length < this.length && length >= leastLength(this, answeredAtMs)) ? undefined : PART_LOST
+  }
+
+  /** The rename follows the last change of the expiry in one pipeline, so a refusal of that change has to show before. */
+  #trialFor({ hasMore, expiresAtMs }: Piece): TimedCommand[] {
+    const isLikeDraftTtl = expiresAtMs !== undefined && expiresAtMs < Date.now() + Number(DRAFT_TTL_MS)
+    return hasMore || isLikeDraftTtl ? [] : [expiryCommand(this.name, expiresAtMs)]
   }
 
   #withoutExpiredFields(value: Value): Value {

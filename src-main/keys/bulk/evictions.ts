@@ -82,10 +82,10 @@ function keyCountOf(counts: readonly Counts[]): number {
 }
 
 /** @returns nothing if the node doesn't answer */
-async function ask(reach: Reach, node: NodeLabel, commands: readonly Command[]): Promise<RespValue[]> {
+export async function ask(reach: Reach, node: NodeLabel, commands: readonly Command[]): Promise<RespValue[]> {
   return (await unlessLost(reach.sharedTo(node).then((connection) => connection.pipeline(commands)))) ?? []
 }
 
-function wholeIn(text: string | undefined): number | undefined {
+export function wholeIn(text: string | undefined): number | undefined {
   return /^\d+$/.test(text ?? '') ? Number(text) : undefined
 }

@@ -8,6 +8,7 @@ import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
 import { Courier } from './courier.ts'
 import { Findings } from './findings.ts'
 import { Ledger } from './ledger.ts'
+import { watchSource } from './source-remarks.ts'
 import { BulkRefusal } from './trouble.ts'
 
 export interface JobOptions {
@@ -19,8 +20,6 @@ export interface JobOptions {
   /** Where the job writes; undefined for an export. */
   readonly target: Reach | undefined
   readonly targetName?: string | undefined
-  /** Adds remarks before an export writes its verdict. */
-  readonly afterScan?: ((job: Job) => Promise<void>) | undefined
 }
 
 /** The job has waited for a failed shard once already. */
@@ -112,14 +111,15 @@ export class Job {
     const first = await this.#walkOnce({ filter, onKeys })
     const last = first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done') ? await this.#walkOnce({ filter, onKeys }) : first
     this.#remarkOnShards(last, 'This primary was not scanned to its end, so it may have more such keys.')
-    await this.options.afterScan?.(this)
     return last
   }
 
   /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
   async scanToRead(filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
-    await this.reader.meetPrimaries()
-    this.remarkOnMoves(await this.scan(filter, onKeys))
+    const [remarkOnSource] = await Promise.all([watchSource(this), this.reader.meetPrimaries()])
+    const scanned = await this.scan(filter, onKeys)
+    await remarkOnSource()
+    this.remarkOnMoves(scanned)
     if (this.isHalted()) return
     for (const node of await this.reader.shakenNodes()) this.remark({ text: 'This primary failed or was replaced while it was read, so keys that it lost then are missing.', node, isGap: true })
   }
@@ -139,9 +139,9 @@ export class Job {
   }
 
   /** A primary confirms a write before its replicas have it. */
-  async remarkOnShakenNodes(): Promise<void> {
+  async remarkOnShakenNodes(courier = this.writer): Promise<void> {
     if (this.isHalted()) return
-    for (const node of await this.writer.shakenNodes()) this.remark({ text: 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.', node, isGap: true })
+    for (const node of await courier.shakenNodes()) this.remark({ text: 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.', node, isGap: true })
   }
 
   async #walkOnce(options: Omit<KeyWalkOptions, 'speed'>): Promise<WalkProgress> {

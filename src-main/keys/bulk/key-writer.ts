@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../../explorer/address.ts'
 import { type Courier, type Delivery, type Errand, undone } from './courier.ts'
-import { Draft, DraftNames, type Extent, PART_LOST } from './draft.ts'
+import { Draft, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
 import { hasExpired, type Piece, type Value } from './piece.ts'
@@ -12,6 +12,8 @@ import type { Result } from './trouble.ts'
 export const FOREIGN_DUMP = /^ERR (DUMP payload version|Bad data format)/
 export const DUMP_REFUSED = 'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged'
 const FORBIDDEN_KEY = /^NOPERM.* access .*key/
+const HELD_UP_MS = 1000
+const MOST_EXPIRY_ROUNDS = 2
 const EXISTS = 'a key of that name exists already'
 const NO_DRAFT = 'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
 
@@ -107,6 +109,7 @@ export class KeyWriter {
       write.result = reason === undefined ? undefined : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : explained(reason), at: deliveries[index]!.at }
       return isForbidden
     })
+    await this.#setAgain(errands.flatMap(({ key, commands }, index) => (writes[index]!.result === undefined && wasHeldUp(deliveries[index]!) ? [{ key, commands: commands.filter(([name]) => name === 'HPEXPIRE') }] : [])))
     if (isBeside || forbidden.length === 0) return
     this.#draftsBeside = true
     await this.#fill(forbidden)
@@ -134,11 +137,22 @@ export class KeyWriter {
     const existing = this.#replaces && this.#tellsNew ? await this.#courier.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] }))) : []
     const deliveries = await this.#courier.deliver(due.map((write) => this.#publishErrand(write)))
     due.forEach((write, index) => (write.result = resultOf(write, deliveries[index]!, !this.#replaces || replyBytes(existing[index]?.replies[0]) === '0')))
+    const late = due.filter(({ piece, result }, index) => result!.outcome === 'done' && piece.expiresAtMs !== undefined && wasHeldUp(deliveries[index]!))
+    await this.#setAgain(late.map(({ piece: { key, expiresAtMs } }) => ({ key, commands: [expiryCommand(key, expiresAtMs)] })))
+  }
+
+  /** A TTL counts from when the node runs the command, so one that waited there, as in CLIENT PAUSE, ends too late. */
+  async #setAgain(expiries: readonly Errand[]): Promise<void> {
+    let due = expiries.filter(({ commands }) => commands.length > 0)
+    for (let round = 0; round < MOST_EXPIRY_ROUNDS && due.length > 0; round++) {
+      const deliveries = await this.#courier.deliver(due)
+      due = due.filter((_, index) => wasHeldUp(deliveries[index]!))
+    }
   }
 
   #publishErrand({ piece: { key, value, expiresAtMs }, draft }: Write): Errand {
     const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
-    if (draft !== undefined) return { key, commands: [ttlMs === undefined ? ['PERSIST', draft.name] : ['PEXPIRE', draft.name, ttlMs], [this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]] }
+    if (draft !== undefined) return { key, commands: [expiryCommand(draft.name, expiresAtMs), [this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]] }
     const { bytes } = value as Extract<Value, { bytes: Bytes }>
     if (value.form === 'dump') return { key, commands: [['RESTORE', key, ttlMs ?? '0', bytes, ...(this.#replaces ? ['REPLACE'] : [])]] }
     return { key, commands: [['SET', key, bytes, ...(ttlMs === undefined ? [] : ['PX', ttlMs]), ...(this.#replaces ? [] : ['NX'])]] }
@@ -155,12 +169,18 @@ function explained(failure: string): string {
   return FOREIGN_DUMP.test(failure) ? DUMP_REFUSED : failure
 }
 
+function wasHeldUp({ sentAtMs, answeredAtMs }: Delivery): boolean {
+  return answeredAtMs - sentAtMs > HELD_UP_MS
+}
+
 function isGone({ piece, draft }: Write): boolean {
   return hasExpired(piece) || draft?.hasExpired === true
 }
 
 function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult {
-  const { failure, replies, at } = delivery
+  const { replies, at } = delivery
+  // A key that was renamed is written, whatever became of its expiry. That shows when it is read back.
+  const failure = replies.at(-1)?.type === 'error' ? delivery.failure : undefined
   // The draft got its expiry first, and may not have lived until it was renamed.
   if (failure === 'ERR no such key') return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
   if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)

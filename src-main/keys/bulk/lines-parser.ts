@@ -13,6 +13,8 @@ export class LinesParser implements ItemParser {
   #line = 0
   #keyCount = 0
   #awaitsEnd = false
+  /** Where the first export in the file was made. */
+  #keyspace: string | undefined
   /** The key whose next part is due. */
   #open: { readonly line: number; readonly last: Piece } | undefined
   /** The key whose further parts are passed over, since it has been reported. */
@@ -41,8 +43,10 @@ export class LinesParser implements ItemParser {
     }
   }
 
-  #begin({ version, madeAt }: Record<string, unknown>): FileItem[] {
+  #begin({ version, madeAt, db = 0, group }: Record<string, unknown>): FileItem[] {
     if (Number(version) !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
+    const keyspace = JSON.stringify([db, group])
+    if ((this.#keyspace ??= keyspace) !== keyspace) throw new BulkRefusal('this file joins exports of different databases or Sentinel groups; import each on its own')
     const items = [...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])]
     this.#awaitsEnd = true
     this.#keyCount = 0

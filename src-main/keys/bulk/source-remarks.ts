@@ -1,22 +1,47 @@
 import { readDatabases } from '../../explorer/reach/databases.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
 import type { Job } from './job.ts'
+import { type SourceState, stateAt } from './source-state.ts'
 
 const MOST_NAMED = 32
+/** Without INFO, a smaller fall is put down to clients and expiries. */
+const LEAST_KEPT_SHARE = 0.9
 
 /** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after. */
-export function watchSource(source: Reach): (job: Job) => Promise<void> {
-  const replicationOf = (nodeId: string) => source.topology.nodes.find((node) => node.nodeId === nodeId)?.replication
-  const replicas = source.keyspace.fromReplica === true ? source.primaries.filter(({ role }) => role === 'replica') : []
-  const historyIds = replicas.map(({ nodeId }) => replicationOf(nodeId)?.historyId)
-  return async (job) => {
-    replicas.forEach((node, at) => {
-      job.remark({ text: 'This replica was read in place of its primary, so the latest writes may be missing.', node, isGap: false })
-      const now = replicationOf(node.nodeId)
-      if (now !== undefined && historyIds[at] !== undefined && ![now.historyId, now.earlier?.historyId].includes(historyIds[at])) job.remark({ text: 'This replica took other data from a primary while it was read, so keys may be missing.', node, isGap: true })
-    })
-    if (!job.isHalted()) await remarkOnOtherDatabases(job)
+export async function watchSource(job: Job): Promise<() => Promise<void>> {
+  const { source } = job.options
+  const states = (await Promise.all(source.primaries.map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
+  return async () => {
+    for (const node of source.primaries) {
+      if (source.keyspace.fromReplica === true && node.role === 'replica') job.remark({ text: 'This replica was read in place of its primary, so the latest writes may be missing.', node, isGap: false })
+    }
+    if (job.isHalted()) return
+    await Promise.all(states.map(async (before) => {
+      // A node that no longer answers is reported as one that has failed.
+      const now = source.staysPrimary(before.node) ? await stateAt(source, before.node) : undefined
+      if (now !== undefined) for (const text of [...replicaGaps(before, now), ...losses(before, now)]) job.remark({ text, node: before.node, isGap: true })
+    }))
+    await remarkOnOtherDatabases(job)
   }
+}
+
+function replicaGaps({ node, isHiddenReplica, replication }: SourceState, { replication: now }: SourceState): string[] {
+  if (isHiddenReplica || (node.role === 'replica' && replication === undefined)) return ['This server is a replica, and without INFO it can’t be checked whether it has its primary’s keys.']
+  if (node.role !== 'replica' || replication?.link === undefined) return []
+  if (replication.link.state !== 'connected' && replication.link.downSeconds === undefined) return ['This replica has never finished a sync with its primary, so keys may be missing.']
+  return now === undefined || [now.historyId, now.earlier?.historyId].includes(replication.historyId) ? [] : ['This replica took other data from a primary while it was read, so keys may be missing.']
+}
+
+function losses(before: SourceState, now: SourceState): string[] {
+  const figure = (count: number): string => count.toLocaleString('en-US')
+  const evictedCount = (now.evictedCount ?? NaN) - (before.evictedCount ?? NaN)
+  const wipes = [...(now.wipeCounts ?? [])].filter(([name, count]) => count > (before.wipeCounts?.get(name) ?? Infinity)).map(([name]) => name)
+  const [countBefore = NaN, countNow = NaN] = [before.keyCount, now.keyCount]
+  const isTold = evictedCount >= 0 && before.wipeCounts !== undefined && now.wipeCounts !== undefined
+  return [
+    ...(evictedCount > 0 ? [`Keys that this server evicted while it was read, since its memory was full: ${figure(evictedCount)}.`] : []),
+    ...wipes.map((name) => `${name} ran on this server while it was read, so keys may be missing or be from another database.`),
+    ...(!isTold && countNow < countBefore * LEAST_KEPT_SHARE ? [`This server’s keys fell from ${figure(countBefore)} to ${figure(countNow)} while it was read, and INFO did not tell why.`] : []),
+  ]
 }
 
 async function remarkOnOtherDatabases(job: Job): Promise<void> {

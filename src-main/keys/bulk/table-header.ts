@@ -12,6 +12,8 @@ export interface Header {
   readonly delimiter: string
   readonly newline: '\n' | '\r'
   readonly cells: readonly string[]
+  /** The cells of each line before it. */
+  readonly above: readonly (readonly string[])[]
   readonly columns: ReadonlyMap<Column, number>
   /** Whether it has the columns of an export, which a spreadsheet may have saved again. */
   readonly isExport: boolean
@@ -24,12 +26,12 @@ const NAMES: readonly (readonly [Column, RegExp])[] = [
 /** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
 const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   [
-    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|ablauf|过期|到期|失效|有效期|生存|存活|超时/,
+    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|ttlms|ablauf|g[üÜ]ltig|过期|到期|失效|有效期|生存|存活|超时/,
     'an expiry', 'give the seconds that are left in a column named "ttl"',
   ],
-  [/\b(hash ?)?fields?(names?)?\b|\b(sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
+  [/\b(h|hash ?)?fields?(names?)?\b|\b(feld|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
   [/types?\b|\b(kind|typ)\b|类型/, 'a type', 'name it "type"'],
-  [/\b(redis)?db(index|num|number|id|no)?\b|data ?base|数据库|^库/, 'a database', 'make a file without this column for each database and import that there'],
+  [/\b(redis)?db(index|idx|name|num|number|id|no)?\b|data ?base|key ?space|datenbank|数据库|^库/, 'a database', 'make a file without this column for each database and import that there'],
 ]
 /** Files that have no header since they are no such table. */
 const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [
@@ -46,14 +48,15 @@ export function headerIn(head: string): Header {
   const lines = head.split(/(?<=\n|\r(?!\n))/, MOST_LINES_ABOVE)
   for (const [index, text] of lines.entries()) {
     for (const delimiter of DELIMITERS) {
-      const cells = Papa.parse<string[]>(text.replace(/[\r\n]+$/, ''), { delimiter }).data[0] ?? []
+      const cellsOf = (line: string): string[] => Papa.parse<string[]>(line.replace(/[\r\n]+$/, ''), { delimiter }).data[0] ?? []
+      const cells = cellsOf(text)
       const isExport = ['slot', 'node'].every((name) => cells.map(nameOf).includes(name)) && cells.map(columnOf).includes('type')
       const named = cells.map(columnOf).flatMap((column, at) => (column === undefined || (column === 'note' && !isExport) ? [] : [[column, at] as const]))
       const columns = new Map(named)
       if (!columns.has('key') || !columns.has('value')) continue
       if (columns.size < named.length) throw new BulkRefusal(`two columns in line ${index + 1} have the same meaning; remove one of them`)
       cells.filter((cell) => columnOf(cell) === undefined).forEach(refuseTelling)
-      return { line: index + 1, delimiter, newline: text.endsWith('\r') ? '\r' : '\n', cells, columns, isExport }
+      return { line: index + 1, delimiter, newline: text.endsWith('\r') ? '\r' : '\n', cells, above: lines.slice(0, index).map(cellsOf), columns, isExport }
     }
   }
   throw new BulkRefusal(OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ?? 'this file has no header with the columns "key" and "value"; add one as its first line')

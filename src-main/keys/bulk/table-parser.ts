@@ -35,7 +35,7 @@ export class TableParser implements ItemParser {
 
   push(more: string, isLast: boolean): FileItem[] {
     let text = this.#rest + more
-    const head = this.#linesToSkip > 0 ? [{ columns: columnsOf(this.#header) }] : []
+    const head = this.#linesToSkip > 0 ? [{ columns: columnsOf(this.#header) }, ...this.#itemsAbove()] : []
     for (; this.#linesToSkip > 0; this.#linesToSkip--) text = text.replace(/^[^\r\n]*(\r\n|\r|\n)?/, '')
     const rows = this.#rowsOf(text)
     // The last row may go on in the next text.
@@ -49,6 +49,15 @@ export class TableParser implements ItemParser {
     })
     if (this.#rest.length > MOST_ROW_CHARS) throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)
     return [...head, ...items]
+  }
+
+  /** A title fills one cell. A line with more may be a key, as in a table that was sorted together with its header. */
+  #itemsAbove(): FileItem[] {
+    const { above, columns } = this.#header
+    return above.flatMap((cells, index): FileItem[] => {
+      const isRow = cells.filter((cell) => asciiTrim(cell) !== '').length > 1 && cells.length > Math.max(columns.get('key')!, columns.get('value')!)
+      return isRow ? [{ line: index + 1, bad: 'it looks like a row, but stands above the header; move the header up, or remove this line' }] : []
+    })
   }
 
   #rowsOf(text: string): { cells: string[]; raw: string; isBroken: boolean }[] {
