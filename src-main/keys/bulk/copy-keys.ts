@@ -6,6 +6,7 @@ import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
 import { DUMP_REFUSED, type KeyWriter, type WriteResult } from './key-writer.ts'
 import type { Piece } from './piece.ts'
+import { scanToRead } from './source-remarks.ts'
 import type { Result } from './trouble.ts'
 import { withCheckedWrites, type WriteCheck } from './write-check.ts'
 
@@ -18,7 +19,7 @@ export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean)
   await withCheckedWrites(job, order.replaces, async (writer, check) => {
     const reader = new KeyReader(job.reader)
     const copy = new Copy(job, order, isSamePlace, { reader, writer, check })
-    await job.scanToRead(order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close())
+    await scanToRead(job, order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close())
     copy.finish()
   })
 }

@@ -13,6 +13,7 @@ import { type Piece, PIECE_BYTES } from './piece.ts'
 import { jsonOfValue, jsonText, lineOfPiece } from './piece-json.ts'
 import { itemsOfFile } from './read-file.ts'
 import type { Sighting } from './read-in-pieces.ts'
+import { scanToRead } from './source-remarks.ts'
 import { KeyTrouble } from './trouble.ts'
 
 /** Excel cuts a cell after 32,767 characters. */
@@ -26,7 +27,7 @@ export async function exportKeys(job: Job, { filter, format }: Extract<BulkOrder
   const sinkAt = (node: NodeLabel): KeySink => (format === 'csv' ? tableSink : linesSink)(job, file, node)
   try {
     await file.write([format === 'csv' ? BYTE_ORDER_MARK + csvLine(CSV_COLUMNS) : `${jsonText({ format: FORMAT_NAME, version: FORMAT_VERSION, madeAt: new Date().toISOString(), db, group, filter })}\n`])
-    await job.scanToRead(filter, (keys, node) => reader.read(keys.filter((key) => ledger.take(key)), sinkAt(node), { foundAt: node }))
+    await scanToRead(job, filter, (keys, node) => reader.read(keys.filter((key) => ledger.take(key)), sinkAt(node), { foundAt: node }))
     if (format === 'jsonl') await file.write([`${jsonText({ end: true, keyCount: ledger.total.done, isComplete: job.isFlawless })}\n`])
     else if (!job.isFlawless) await file.write([csvLine(CSV_COLUMNS.map((column) => (column === 'note' ? CSV_NOTES.incomplete : undefined)))])
     await file.finish()

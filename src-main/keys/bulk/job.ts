@@ -8,7 +8,6 @@ import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
 import { Courier } from './courier.ts'
 import { Findings } from './findings.ts'
 import { Ledger } from './ledger.ts'
-import { watchSource } from './source-remarks.ts'
 import { BulkRefusal } from './trouble.ts'
 
 export interface JobOptions {
@@ -112,16 +111,6 @@ export class Job {
     const last = first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done') ? await this.#walkOnce({ filter, onKeys }) : first
     this.#remarkOnShards(last, 'This primary was not scanned to its end, so it may have more such keys.')
     return last
-  }
-
-  /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
-  async scanToRead(filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
-    const [remarkOnSource] = await Promise.all([watchSource(this), this.reader.meetPrimaries()])
-    const scanned = await this.scan(filter, onKeys)
-    await remarkOnSource()
-    this.remarkOnMoves(scanned)
-    if (this.isHalted()) return
-    for (const node of await this.reader.shakenNodes()) this.remark({ text: 'This primary failed or was replaced while it was read, so keys that it lost then are missing.', node, isGap: true })
   }
 
   /** Counts the keys that still match. */

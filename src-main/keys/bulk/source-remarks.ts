@@ -1,4 +1,6 @@
 import { readDatabases } from '../../explorer/reach/databases.ts'
+import type { KeyWalkOptions } from '../walk/key-walk.ts'
+import type { KeyFilter } from '../walk/walk-data.ts'
 import type { Job } from './job.ts'
 import { type SourceState, stateAt } from './source-state.ts'
 
@@ -6,8 +8,18 @@ const MOST_NAMED = 32
 /** Without INFO, a smaller fall is put down to clients and expiries. */
 const LEAST_KEPT_SHARE = 0.9
 
+/** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
+export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
+  const [remarkOnSource] = await Promise.all([watchSource(job), job.reader.meetPrimaries()])
+  const scanned = await job.scan(filter, onKeys)
+  await remarkOnSource()
+  job.remarkOnMoves(scanned)
+  if (job.isHalted()) return
+  for (const node of await job.reader.shakenNodes()) job.remark({ text: 'This primary failed or was replaced while it was read, so keys that it lost then are missing.', node, isGap: true })
+}
+
 /** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after. */
-export async function watchSource(job: Job): Promise<() => Promise<void>> {
+async function watchSource(job: Job): Promise<() => Promise<void>> {
   const { source } = job.options
   const states = (await Promise.all(source.primaries.map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
   return async () => {

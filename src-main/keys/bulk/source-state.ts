@@ -1,3 +1,4 @@
+import { asciiLower } from '../../engine/ascii.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
@@ -27,7 +28,7 @@ export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceStat
   const [size, ...sections] = await ask(reach, node, [['DBSIZE'], ['INFO', 'stats'], ['INFO', 'replication'], ['INFO', 'commandstats']])
   if (size === undefined) return undefined
   const info = parseInfoFields(sections.map((section) => replyBytes(section) ?? '').join('\r\n'))
-  const callsOf = (name: string): number => Number(/^calls=(\d+)/.exec(info.get(`cmdstat_${name.toLowerCase()}`) ?? '')?.[1] ?? 0)
+  const callsOf = (name: string): number => Number(/^calls=(\d+)/.exec(info.get(`cmdstat_${asciiLower(name)}`) ?? '')?.[1] ?? 0)
   const replication = replicationFactsIn(info)
   return {
     node, replication, keyCount: wholeIn(replyBytes(size)), evictedCount: wholeIn(info.get('evicted_keys')),
