@@ -22,6 +22,7 @@ import { keepYoungGenerationSmall } from './young-generation.ts'
 interface Options extends ClusterOptions {
   readonly port: number
   readonly single?: boolean
+  readonly parallelPipelines?: boolean
   readonly bind: string
   readonly announce?: string
   readonly lendLogin?: boolean
@@ -44,6 +45,7 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
     .argument('[host:port]', 'any node of the cluster', addressOperand)
     .requiredOption('--port <port>', 'the local port; while recording, the nodes get the next free ones', wholeNumber(0, 65535))
     .option('--single', 'look like one server without cluster mode')
+    .option('--parallel-pipelines', 'with --single: send a pipeline\'s writes to several nodes at once, in order only for each key')
     .option('--trace', 'print the hops of each command that was redirected or failed')
     .option('--trace-all', 'print the hops of every command')
     .option('--json', 'print JSON lines')
@@ -66,6 +68,7 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
 async function serve(program: Command, seed: NodeAddress | undefined, options: Options, io: CliIo): Promise<number> {
   const place = { host: options.bind, port: options.port, tls: listenTls(program, options) }
   const login = loginOf(program, options, io)
+  if (options.parallelPipelines === true && options.single !== true) return program.error('error: --parallel-pipelines needs --single')
   const { maxMemoryMb, maxClientMemoryMb } = options
   if ((maxClientMemoryMb ?? 0) > maxMemoryMb) return program.error(`error: --max-client-memory-mb is more than the ${maxMemoryMb} of --max-memory-mb`)
   const onDisconnected = (client: string, reason: string): void => void io.stderr.write(`Disconnected ${client}: ${reason}.\n`)
@@ -74,7 +77,7 @@ async function serve(program: Command, seed: NodeAddress | undefined, options: O
   const onMemoryPressure = earlyCollection((maxMemoryMb * 1024 ** 2) / 10)
   const { signalled, cancel } = untilSignalled()
   try {
-    const proxy = await ClusterProxy.start({ ...target, place, login, maxMemoryMb, maxClientMemoryMb, onMemoryPressure, onDisconnected, mode: options.single === true ? 'single' : 'recording', announcedHost: options.announce, onTrace: tracePrinter(options, io) })
+    const proxy = await ClusterProxy.start({ ...target, place, login, maxMemoryMb, maxClientMemoryMb, onMemoryPressure, onDisconnected, hasParallelPipelines: options.parallelPipelines, mode: options.single === true ? 'single' : 'recording', announcedHost: options.announce, onTrace: tracePrinter(options, io) })
     io.stdout.write(options.json === true ? `${JSON.stringify({ host: place.host, port: proxy.port, nodePorts: proxy.nodePorts })}\n` : readyText(proxy, options))
     await signalled
     proxy.close()

@@ -1,7 +1,8 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Bytes } from '../engine/bytes.ts'
-import { AUTHENTICATED_LIMITS, UNAUTHENTICATED_LIMITS } from '../engine/resp/request-decoder.ts'
+import { UNAUTHENTICATED_LIMITS } from '../engine/resp/request-decoder.ts'
 import { bytesFromText } from '../engine/text.ts'
+import { CLIENT_LIMITS } from './client/client-input.ts'
 import type { ClientPort } from './client/client-port.ts'
 import type { Session } from './client/session.ts'
 import { helloOption } from './greeting.ts'
@@ -83,7 +84,7 @@ export class Gate implements Session {
 
   #setOpen(isOpen: boolean): void {
     this.#isOpen = isOpen
-    this.#port.limits = isOpen ? AUTHENTICATED_LIMITS : UNAUTHENTICATED_LIMITS
+    this.#port.limits = isOpen ? CLIENT_LIMITS : UNAUTHENTICATED_LIMITS
   }
 
   /** A connection that subscribes or monitors has no turns, but it is idle then, too. */

@@ -13,6 +13,8 @@ export interface ProxyParts {
   readonly recorder: Recorder
   readonly scripts: KnownScripts
   readonly cursors: LongCursors
+  /** A pipeline keeps its order only for each key. */
+  readonly hasParallelPipelines: boolean
   /** What every connection begins with. It has the proxy's login if that is lent. */
   readonly greeting: Greeting
   /** The error reply for a command that a read-only connection must not send; undefined if it may. */

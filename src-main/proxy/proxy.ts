@@ -8,6 +8,7 @@ import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { ClientPort } from './client/client-port.ts'
 import { ClosingClients } from './client/closing-clients.ts'
 import { MemoryBudget, type MemoryLimits } from './client/memory-budget.ts'
+import { RunningTime } from './client/running-time.ts'
 import type { Session } from './client/session.ts'
 import { Gate, type ProxyLogin } from './gate.ts'
 import { firstGreeting } from './greeting.ts'
@@ -31,6 +32,8 @@ export interface ProxyOptions extends ClusterAccess, RecorderOptions, MemoryLimi
   readonly login: ProxyLogin
   /** The host that recorded applications are told. By default it is the address that each has connected to. */
   readonly announcedHost?: string | undefined
+  /** A single endpoint sends a pipeline's writes to several nodes at once. */
+  readonly hasParallelPipelines?: boolean | undefined
   /** The proxy has disconnected the client at this address. */
   readonly onDisconnected?: ((client: string, reason: string) => void) | undefined
 }
@@ -40,6 +43,7 @@ export class ClusterProxy {
   readonly recorder: Recorder
   readonly #options: ProxyOptions
   readonly #parts: ProxyParts
+  readonly #time = new RunningTime()
   readonly #budget: MemoryBudget
   readonly #closing: ClosingClients
   readonly #clients = new Set<ClientPort>()
@@ -59,7 +63,7 @@ export class ClusterProxy {
     this.#budget = new MemoryBudget(options)
     this.#closing = new ClosingClients(map)
     const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined, login.kind === 'own' && path.speaksTls)
-    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), refusalOf: refusalReply }
+    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
     this.#unlisten = path.guard?.onTurnedOn(() => this.#dropClients())
@@ -92,6 +96,7 @@ export class ClusterProxy {
   /** Closes all connections. The network path stays open: it belongs to the caller. */
   close(): void {
     clearInterval(this.#timer)
+    this.#time.close()
     this.#unlisten?.()
     this.#listener?.close()
     this.#nodePorts?.close()
@@ -118,7 +123,7 @@ export class ClusterProxy {
       this.recorder.disconnected(visitor, reason)
       onDisconnected?.(client, reason)
     }
-    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onDropped: () => this.recorder.dropped(visitor), onFinished: () => this.#clients.delete(port) })
+    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, time: this.#time, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onDropped: () => this.recorder.dropped(visitor), onFinished: () => this.#clients.delete(port) })
     this.#clients.add(port)
     port.socket.on('close', () => this.recorder.closed(visitor, performance.now()))
     const session = this.#sessionFor(port, visitor, node, host)

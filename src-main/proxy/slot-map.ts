@@ -9,6 +9,7 @@ import type { Credentials } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { NodeConnection } from '../explorer/node-connection.ts'
 import { SlotCache } from '../explorer/slot-cache.ts'
+import { isOutOfReach } from './node-link.ts'
 
 const ASK_TIMEOUT_MS = 3000
 /** Redirects come by the thousand, and each would ask for the table. */
@@ -34,6 +35,8 @@ export class SlotMap {
   primaries: readonly NodeAddress[] = []
   /** Goes up whenever a slot gets another owner. */
   version = 0
+  /** Why no node gave the table at the last reading. A refusal, as of a password that has changed, goes before a node that is down. */
+  failure: ConnectFailure | undefined
   /** A primary has lost all its slots to a node that had none. */
   onFailover: ((from: NodeAddress, to: NodeAddress) => void) | undefined
   readonly #access: ClusterAccess
@@ -189,15 +192,18 @@ export class SlotMap {
       this.#connection = this.#betterConnection
       this.#betterConnection = undefined
     }
+    const failures: ConnectFailure[] = []
     for (const node of this.entrances) {
       if (this.#isClosed) return
       if (this.#access.path.isForeign(node)) continue
       const failure = await this.#readFrom(node).catch((error: unknown) => error)
-      if (failure === undefined) return
+      if (failure === undefined) return void (this.failure = undefined)
       if (!(failure instanceof ConnectFailure)) throw failure
+      failures.push(failure)
       this.#connection?.close()
       this.#connection = undefined
     }
+    this.failure = failures.find((failure) => !isOutOfReach(failure)) ?? failures[0]
   }
 
   async #readFrom(node: NodeAddress): Promise<void> {

@@ -39,6 +39,7 @@ export const proxyEn = {
       setting: (library: string) => `In ${library}: `,
       waiting: 'Waiting for the first command.',
       nothing: 'Nothing stands out.',
+      noTable: 'The proxy cannot read the slot table, and may miss failovers.',
       notSeen: 'The proxy does not see commands that a client refuses itself, or gives up on before it sends them.',
       failover: (from: string, to: string, length: string | undefined) => `Failover from ${from} to ${to}${length === undefined ? '' : `, after ${length} without an answer`}`,
       unreachable: (node: string, length: string, isOver: boolean) => `${node} could not be reached for ${length}${isOver ? '' : ', and still cannot'}`,

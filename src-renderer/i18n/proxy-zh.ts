@@ -58,6 +58,7 @@ export const proxyZh: Wording<typeof proxyEn> = {
       setting: (library) => `在 ${library} 中：`,
       waiting: '正在等待第一条命令。',
       nothing: '没有发现问题。',
+      noTable: '代理无法读取槽表，可能会错过故障转移。',
       notSeen: '客户端自己拒绝的命令，或发送之前就放弃的命令，代理看不到。',
       failover: (from, to, length) => `从 ${from} 故障转移到 ${to}${length === undefined ? '' : `，此前 ${length} 没有回复`}`,
       unreachable: (node, length, isOver) => `${node} 有 ${length} 无法访问${isOver ? '' : '，目前仍然如此'}`,

@@ -1,9 +1,12 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { ProtocolError, RequestDecoder, type RequestLimits } from '../../engine/resp/request-decoder.ts'
+import { AUTHENTICATED_LIMITS, ProtocolError, RequestDecoder, type RequestLimits } from '../../engine/resp/request-decoder.ts'
+import { Fifo } from '../fifo.ts'
 import { sizeBytesOf } from './memory-budget.ts'
 
 /** With its headers, a request must fit into one string. */
 const MOST_REQUEST_BYTES = 500_000_000
+/** Servers since 7.0 take any number of arguments. The memory budget is the limit. */
+export const CLIENT_LIMITS: RequestLimits = { ...AUTHENTICATED_LIMITS, argumentCount: 0x7fffffff }
 
 /** What a client has sent and no session has taken yet. */
 export class ClientInput {
@@ -11,7 +14,10 @@ export class ClientInput {
   waiting: readonly Bytes[] | undefined
   /** Received after that one. */
   aheadBytes = 0
-  #decoder = new RequestDecoder()
+  #decoder = newDecoder()
+  /** What came while a request waited. The decoder would copy all that it holds with each further chunk. */
+  #chunks = new Fifo<Buffer>()
+  #chunkBytes = 0
   #waitingBytes = 0
 
   get heldBytes(): number {
@@ -24,7 +30,11 @@ export class ClientInput {
 
   /** @param work takes requests. The chunk is lent only for as long as it runs. */
   receive(chunk: Buffer, work: () => void): void {
-    this.#decoder.push(chunk, true)
+    if (this.waiting === undefined && this.#chunks.size === 0) this.#decoder.push(chunk, true)
+    else {
+      this.#chunks.push(Buffer.from(chunk))
+      this.#chunkBytes += chunk.length
+    }
     this.aheadBytes += chunk.length
     work()
     this.#decoder.keepRest()
@@ -33,9 +43,13 @@ export class ClientInput {
   /** The same request until `shift` is called. @throws ProtocolError */
   peek(): readonly Bytes[] | undefined {
     if (this.waiting !== undefined) return this.waiting
-    const args = this.#decoder.next()
+    let args = this.#decoder.next()
+    for (; args === undefined && this.#chunks.size > 0; args = this.#decoder.next()) {
+      this.#chunkBytes -= this.#chunks.first!.length
+      this.#decoder.push(this.#chunks.shift()!)
+    }
     if (args === undefined) return undefined
-    this.aheadBytes = this.#decoder.pendingBytes
+    this.aheadBytes = this.#decoder.pendingBytes + this.#chunkBytes
     this.#waitingBytes = sizeBytesOf(args)
     if (this.#waitingBytes > MOST_REQUEST_BYTES) throw new ProtocolError('the proxy takes no command of more than 500 MB')
     return (this.waiting = args)
@@ -48,8 +62,9 @@ export class ClientInput {
 
   clear(): void {
     this.shift()
-    this.#decoder = new RequestDecoder()
-    this.aheadBytes = 0
+    this.#decoder = newDecoder()
+    this.#chunks = new Fifo()
+    this.aheadBytes = this.#chunkBytes = 0
   }
 
   /** All whole requests, which stay where they are. */
@@ -57,8 +72,9 @@ export class ClientInput {
     if (this.waiting === undefined) return
     yield this.waiting
     const rest = this.#decoder.takeRest()
-    const copy = new RequestDecoder()
-    for (const decoder of [this.#decoder, copy]) decoder.push(rest)
+    const copy = newDecoder()
+    this.#decoder.push(rest)
+    copy.push(Buffer.concat([rest, ...this.#chunks]))
     try {
       for (let args = copy.next(); args !== undefined; args = copy.next()) yield args
     } catch (error) {
@@ -66,4 +82,10 @@ export class ClientInput {
       if (!(error instanceof ProtocolError)) throw error
     }
   }
+}
+
+function newDecoder(): RequestDecoder {
+  const decoder = new RequestDecoder()
+  decoder.limits = CLIENT_LIMITS
+  return decoder
 }

@@ -11,6 +11,7 @@ import { ClientOutput, type Turn } from './client-output.ts'
 import type { ClosingClients, Ticket } from './closing-clients.ts'
 import type { MemoryBudget, MemoryUser } from './memory-budget.ts'
 import { Presence } from './presence.ts'
+import type { RunningTime } from './running-time.ts'
 import type { Session } from './session.ts'
 
 /** Requests of one connection that may wait for their replies. Further ones stay in its socket. */
@@ -29,6 +30,7 @@ const LINGER_MS = 2000
 
 export interface PortParts {
   readonly path: NetworkPath
+  readonly time: RunningTime
   readonly budget: MemoryBudget
   readonly closing: ClosingClients
   onDisconnected(reason: string): void
@@ -70,7 +72,7 @@ export class ClientPort implements MemoryUser {
     this.socket = this.#reader.socket
     this.#output = new ClientOutput(this.socket)
     this.links = new ClientLinks(parts.path, this.wake)
-    this.presence = new Presence({
+    this.presence = new Presence(parts.time, {
       isReadingSlowly: () => this.#isReadingSlowly,
       isReset: () => this.socket.destroyed,
       onGone: () => this.#onGone(),
@@ -242,8 +244,8 @@ export class ClientPort implements MemoryUser {
   #controlFlow(): void {
     if (this.isClosed) return
     const { aheadBytes, waiting } = this.#input
-    const isFarAhead = this.hasLogin ? waiting !== undefined && aheadBytes >= MOST_AHEAD_BYTES : aheadBytes >= MOST_BYTES_BEFORE_LOGIN
-    // A client that writes a whole pipeline before it reads would wait for ever if its replies did.
+    const isFarAhead = this.hasLogin ? waiting !== undefined && aheadBytes >= MOST_AHEAD_BYTES + this.#output.unreadBytes : aheadBytes >= MOST_BYTES_BEFORE_LOGIN
+    // A client that writes a whole pipeline before it reads would wait for ever. So its requests or its replies are kept, whichever are fewer.
     this.links.setPaused(this.#isReadingSlowly && !isFarAhead)
     if (isFarAhead && !this.hasLogin && !this.#isBusy) void this.#checkLogin()
     const isWanted = !isFarAhead || this.#isStalled
@@ -276,12 +278,19 @@ export class ClientPort implements MemoryUser {
     while (this.#state === 'open') {
       const args = this.#nextRequest()
       if (args === undefined || this.#output.owedCount >= MOST_OPEN_REQUESTS || this.#output.requestBytes >= MOST_OPEN_BYTES) return
+      // Sending it would copy it again.
+      if (this.#input.heldBytes > MOST_OPEN_BYTES && !this.#fitsBudget()) return
       const name = asciiLower(args[0]!)
       // A web page can post to a local port. Redis drops such connections, too (securityWarningCommand).
       if (name === 'post' || name === 'host:') return this.close()
       if (this.#waitsForClosing(args) || !this.#session!.take(name, args)) return
       this.#input.shift()
     }
+  }
+
+  #fitsBudget(): boolean {
+    this.#parts.budget.check(this)
+    return !this.isClosed
   }
 
   #waitsForClosing(args: readonly Bytes[]): boolean {

@@ -1,3 +1,5 @@
+import type { RunningTime } from './running-time.ts'
+
 /** A client that closes after it has waited so long has given up. */
 const GIVEN_UP_MS = 250
 /** After a close, each reply must come within this time. Other clients wait for so long, and for one reply more. */
@@ -23,13 +25,15 @@ export interface PresenceEvents {
  */
 export class Presence {
   #state: 'connected' | 'sent-all' | 'gone' = 'connected'
+  readonly #time: RunningTime
   readonly #events: PresenceEvents
   #progressAtMs = 0
   #sentAllAtMs = 0
   #retryCount = 0
   #timer: NodeJS.Timeout | undefined
 
-  constructor(events: PresenceEvents) {
+  constructor(time: RunningTime, events: PresenceEvents) {
+    this.#time = time
     this.#events = events
   }
 
@@ -47,12 +51,12 @@ export class Presence {
 
   /** Whether it has waited for so long that it may have closed by now. */
   get mayHaveGivenUp(): boolean {
-    return performance.now() - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly()
+    return this.#time.nowMs - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly()
   }
 
   /** To be called when the client begins to wait, and with each reply. */
   noteProgress(): void {
-    this.#progressAtMs = performance.now()
+    this.#progressAtMs = this.#time.nowMs
     if (this.#state !== 'sent-all') return
     this.#timer!.refresh()
     if (this.#progressAtMs - this.#sentAllAtMs < STEP_MS) return
@@ -65,7 +69,7 @@ export class Presence {
   noteEnd(): void {
     if (this.#state === 'connected') {
       this.#state = 'sent-all'
-      this.#sentAllAtMs = performance.now()
+      this.#sentAllAtMs = this.#time.nowMs
       this.#timer = setTimeout(() => this.#onSilence(), STEP_MS)
     }
     if (this.isRetrying || this.mayHaveGivenUp) this.#leave()
@@ -93,6 +97,7 @@ export class Presence {
   }
 
   #onSilence(): void {
+    if (this.#time.nowMs - this.#progressAtMs < STEP_MS / 2) return void this.#timer!.refresh()
     const isReadingSlowly = this.#events.isReadingSlowly()
     this.#timer = isReadingSlowly ? this.#timer!.refresh() : setTimeout(() => this.#events.onExpired(), LAST_REPLY_MS)
     if (!isReadingSlowly) this.#leave()

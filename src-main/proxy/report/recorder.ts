@@ -23,7 +23,7 @@ const HOT_SLOTS_SHOWN = 8
 const MOST_HOPS = 32
 const NEXT_REASONS: Readonly<Partial<Record<HopReply['kind'], Hop['reason']>>> = { moved: 'moved', ask: 'ask', tryagain: 'tryagain', clusterdown: 'tryagain', unreachable: 'random' }
 
-type RecordedMap = Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt' | 'primaries'>
+type RecordedMap = Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt' | 'primaries' | 'failure'>
 
 /** One connection of an application. */
 export interface Visitor {
@@ -136,6 +136,7 @@ export class Recorder {
       totals,
       libraries: tallies.map(({ name, counts }) => ({ name, counts: { ...counts } })),
       hotSlots: busy.slice(0, HOT_SLOTS_SHOWN),
+      tableFailure: this.#map.failure?.message,
       outages: this.outages.list(performance.now()),
       findings: findingsOf(this.#options.mode, tallies.map((tally) => ({ name: tally.name, examples: tally.examples, counts: tally.ownCounts(this.outages.explains) })), busy),
     }

@@ -84,6 +84,8 @@ export interface ProxyReport {
   readonly libraries: readonly { readonly name: string; readonly counts: ProxyCounts }[]
   /** The busiest first. */
   readonly hotSlots: readonly HotSlot[]
+  /** Why the proxy can't read the slot table just now, in English. */
+  readonly tableFailure: string | undefined
   /** The last twenty. What follows from them is in the counts, but is no cause for a finding. */
   readonly outages: readonly ProxyOutage[]
   readonly findings: readonly ProxyFinding[]

@@ -5,7 +5,7 @@ import type { ProxyFinding, ProxyOutage, ProxyReport } from './report-data.ts'
 const NOT_SEEN = 'The proxy does not see commands that a client refuses itself, or gives up on before it sends them.'
 
 /** A report for a shell. */
-export function reportLines({ totals, libraries, hotSlots, outages, findings }: ProxyReport): string[] {
+export function reportLines({ totals, libraries, hotSlots, tableFailure, outages, findings }: ProxyReport): string[] {
   const rows: readonly (readonly [string, string])[] = [
     ['Commands', `${number(totals.commands)} (${number(totals.errors)} ended in an error at the proxy)`],
     ['Redirects', `${number(totals.moved)} MOVED, ${number(totals.ask)} ASK (${percent((totals.moved + totals.ask) / Math.max(1, totals.commands))} of the commands)`],
@@ -17,7 +17,8 @@ export function reportLines({ totals, libraries, hotSlots, outages, findings }: 
     ['Libraries', libraries.map(({ name }) => name || 'unnamed').join(', ') || 'none'],
     ...hotSlots.slice(0, 3).map(({ slot, commands, key, owner }, at) => [at === 0 ? 'Busiest slots' : '', `${slot}: ${number(commands)}, with keys such as ${key}${owner ? ` at ${argumentText(formatAddress(owner))}` : ''}`] as const),
   ]
-  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...outages.flatMap(outageLines), ...findings.flatMap(findingLines), '', `${findings.length + outages.length === 0 ? 'Nothing stands out. ' : ''}${NOT_SEEN}`]
+  const remarks = [...(tableFailure === undefined ? [] : ['', `[WARNING] The proxy cannot read the slot table, and may miss failovers. ${tableFailure}`]), ...outages.flatMap(outageLines), ...findings.flatMap(findingLines)]
+  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...remarks, '', `${remarks.length === 0 ? 'Nothing stands out. ' : ''}${NOT_SEEN}`]
 }
 
 function outageLines({ node, successor, sinceMs, lengthMs, isOver, closedConnections }: ProxyOutage): string[] {

@@ -19,6 +19,7 @@ const QUICK_HOPS = 3
 const PASSING = /^-(TRYAGAIN|CLUSTERDOWN|LOADING|MASTERDOWN|UNBLOCKED force)/
 /** The same in the servers' own words. A script may return any error after it has written. */
 const PASSING_BEFORE_SCRIPT = /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
+const NONE = [] as const
 const IGNORED: Waiter = { onReply: () => undefined, onLost: () => undefined }
 
 /** The connection on whose behalf an errand runs. */
@@ -46,6 +47,8 @@ export class Errand implements Attempt, Waiter {
   outcome: Outcome | undefined
   /** The link of the last attempt. */
   link: NodeLink | undefined
+  /** Sent ahead of each attempt. Their replies don't count. */
+  preparations: readonly (readonly Bytes[])[] = NONE
   protected readonly sender: Sender
   /** When its first attempt failed. In a pipeline, that may be long before its turn comes. */
   #failedAtMs: number | undefined
@@ -76,6 +79,7 @@ export class Errand implements Attempt, Waiter {
     this.sentAtMs = performance.now()
     if (sender.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
     this.link = sender.linkTo(this.node)
+    for (const args of this.preparations) this.link.send(args, IGNORED)
     if (this.asking) this.link.send(['ASKING'], IGNORED)
     this.write(this.link)
     if (!this.command.mayBlock) return
@@ -187,7 +191,9 @@ export class Errand implements Attempt, Waiter {
   #chooseNode(): void {
     const { map } = this.sender.parts
     const redirect = this.#redirect
-    this.node = redirect === undefined ? this.#likeliestNode() : map.node(redirect.to)
+    // Without a table, only another node's redirect tells of a successor.
+    const other = map.failure !== undefined && typeof this.outcome === 'object' ? map.listed[(map.listed.indexOf(this.node) + 1) % map.listed.length] : undefined
+    this.node = redirect === undefined ? (other ?? this.#likeliestNode()) : map.node(redirect.to)
     this.asking = redirect?.kind === 'ask'
     if (redirect?.kind === 'moved') map.learn(redirect.slot, this.node)
   }

@@ -12,6 +12,8 @@ import type { KnownScripts } from './known-scripts.ts'
 type Way = (command: CommandFacts, courier: Courier) => Promise<Bytes> | Bytes
 type Join = (replies: readonly Bytes[]) => Bytes
 
+const MOST_COMPARED_KEYS = 50_000
+
 const anyPrimary: Way = (command, courier) => courier.ask(command)
 /** Sent again if its reply is lost. */
 const harmless: Way = (command, courier) => courier.ask({ ...command, isRead: true })
@@ -27,6 +29,11 @@ function allPrimaries(join: Join): Way {
 const first: Join = (replies) => replies[0]!
 const sum: Join = (replies) => integerReply(replies.reduce((total, reply) => total + integerOf(reply), 0))
 const union: Join = (replies) => arrayReply([...new Set(replies.flatMap(elementsOf))])
+/** A key is at two nodes only if it moves just then. To look for it among millions would take many times their memory. */
+const allKeys: Join = (replies) => {
+  const count = replies.reduce((total, reply) => total + parseInt(reply.slice(1, 12)), 0)
+  return count <= MOST_COMPARED_KEYS ? union(replies) : replies.reduce((joined, reply) => joined + reply.slice(reply.indexOf('\n') + 1), `*${count}\r\n`)
+}
 /** Names and counts in turn. */
 const countsByName: Join = (replies) => {
   const lists = replies.map(elementsOf)
@@ -63,7 +70,7 @@ const WAYS: ReadonlyMap<string, Way> = new Map([
   ['info', info],
   ['scan', scanCluster],
   ['dbsize', allPrimaries(sum)],
-  ['keys', allPrimaries(union)],
+  ['keys', allPrimaries(allKeys)],
   ['randomkey', allPrimaries(anyKey)],
   ...['flushall', 'flushdb', 'function|load', 'function|delete', 'function|flush'].map((name) => [name, allPrimaries(first)] as const),
   ['script|load', thenScripts((scripts, args) => scripts.keep(args[2]!))],

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { Turn } from '../client/client-output.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
 import { Fifo } from '../fifo.ts'
@@ -16,7 +17,7 @@ interface Flight {
 
 /**
  * The commands of one connection that are under way, each for one slot. They are sent without a wait for the ones before, as long as
- * none can overtake another on the same key. Those that were redirected are sent again one after the other, in their order.
+ * none can overtake a write. Those that were redirected are sent again one after the other, in their order.
  */
 export class Pipeline {
   readonly #courier: Courier
@@ -25,6 +26,9 @@ export class Pipeline {
   readonly #touchySlots = new Set<number>()
   /** The later command on the same key whose outcome decides whether the first is sent again. */
   #awaited: Errand | undefined
+  /** Of the commands under way: their node if they have only one, and whether any writes. */
+  #onlyNode: NodeAddress | undefined
+  #hasWrite = false
   #tableVersion = 0
   #isTroubled = false
   #isRetrying = false
@@ -37,9 +41,10 @@ export class Pipeline {
   send(command: CommandFacts, slot: number): boolean {
     const { version } = this.#courier.parts.map
     if (this.#flights.size > 0 && (this.#isTroubled || version !== this.#tableVersion || this.#touchySlots.has(slot))) return false
+    const errand = this.#courier.errand(command)
+    if (!this.#keepsOrder(errand)) return false
     this.#tableVersion = version
     if (isTouchy(command)) this.#touchySlots.add(slot)
-    const errand = this.#courier.errand(command)
     this.#flights.push({ errand, turn: this.#courier.port.nextTurn() })
     errand.send(this.#onOutcome)
     return true
@@ -55,6 +60,17 @@ export class Pipeline {
     if (inFull === undefined || (await hasReturnedNoScript(errand, inFull))) return reply
     const second = this.#courier.errand({ ...errand.command, args: inFull })
     return second.finish().finally(() => second.release())
+  }
+
+  /** Nodes run side by side. Another client could see a write before an earlier one that went to another node. */
+  #keepsOrder({ node, command }: Errand): boolean {
+    const isFirst = this.#flights.size === 0
+    const onlyNode = isFirst || this.#onlyNode === node ? node : undefined
+    const hasWrite = !command.isRead || (!isFirst && this.#hasWrite)
+    if (hasWrite && onlyNode === undefined && !this.#courier.parts.hasParallelPipelines) return false
+    this.#onlyNode = onlyNode
+    this.#hasWrite = hasWrite
+    return true
   }
 
   readonly #onOutcome = (errand: Errand): void => {

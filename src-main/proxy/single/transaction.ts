@@ -137,7 +137,9 @@ export class Transaction {
     const { parts, greeting } = this.#courier
     const [watch] = this.#watches
     const errand = new TransactionErrand(command, this.#courier, watch?.node)
-    errand.queued = queued.map(({ name, args }) => parts.scripts.spelledOut(name, args) ?? args)
+    errand.queued = queued.map(({ args }) => args)
+    // A NOSCRIPT in the middle of a transaction could not be made up for.
+    errand.preparations = [...new Set(queued.flatMap(({ name, args }) => parts.scripts.spelledOut(name, args)?.[1] ?? []))].map((body) => ['SCRIPT', 'LOAD', body])
     if (watch === undefined) return errand.finish()
     // Only the link that has watched knows whether the keys have changed. If it can't run the transaction, they count as changed.
     const changed = greeting.protocol === 3 ? '_\r\n' : '*-1\r\n'

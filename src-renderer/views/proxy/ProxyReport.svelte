@@ -9,7 +9,7 @@
   const { proxy, connectionId }: { proxy: ProxyState; connectionId: string } = $props()
   const app = getApp()
   const text = $derived(app.messages.proxy.report)
-  const { totals, findings, hotSlots, libraries, outages } = $derived(proxy.report)
+  const { totals, findings, hotSlots, libraries, outages, tableFailure } = $derived(proxy.report)
   const figures = $derived([
     ['commands', formatCount(totals.commands)],
     ['redirects', formatShare((totals.moved + totals.ask) / Math.max(1, totals.commands))],
@@ -31,6 +31,9 @@
 <dl>
   {#each figures as [name, figure] (name)}<div><dt>{text.figures[name]}</dt><dd data-testid="proxy-{name}">{figure}</dd></div>{/each}
 </dl>
+{#if tableFailure !== undefined}
+  <FindingCard tone="warn" code="table"><strong>{text.noTable}</strong><p><code>{tableFailure}</code></p></FindingCard>
+{/if}
 {#each outages as { node, successor, sinceMs, lengthMs, isOver, closedConnections }, at (at)}
   {@const length = lengthMs === 0 ? undefined : formatDuration(lengthMs)}
   <FindingCard tone="note" code="outage">
@@ -48,7 +51,7 @@
 {:else}
   {#if totals.commands === 0}
     <FindingCard tone="note" code="none"><strong>{text.waiting}</strong></FindingCard>
-  {:else if outages.length === 0}
+  {:else if outages.length === 0 && tableFailure === undefined}
     <FindingCard tone="ok" code="none"><strong>{text.nothing}</strong><p>{text.notSeen}</p></FindingCard>
   {/if}
 {/each}

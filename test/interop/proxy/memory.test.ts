@@ -81,6 +81,11 @@ describe.skipIf(process.platform !== 'linux' || isKindMissing('redis-7.4', 'the 
     await piping.flood(['SET', '{b}2', VALUE], 30)
     piping.socket.resume()
     expect((await piping.read(37)).at(-1)).toBe('+OK')
+    // The same with small requests, whose replies are more than its limit.
+    piping.socket.pause()
+    await piping.flood(['GETRANGE', 'b', '0', '1000'], 30_000)
+    piping.socket.resume()
+    expect((await piping.read(30_000)).at(-1)).toHaveLength(1008)
   })
 })
 

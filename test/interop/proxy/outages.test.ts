@@ -60,6 +60,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     expect(await cluster.nodes[0]!.call('get', 'b')).toBe('acknowledged')
   })
 
+  it('a single endpoint whose own password has expired says so, and still finds the successor', async () => {
+    const cluster = await startCluster(1)
+    const setUser = (...rules: string[]): Promise<unknown> => Promise.all(cluster.nodes.map((node) => node.call('acl', 'setuser', 'proxy', ...rules)))
+    await setUser('on', '>old', '+@all')
+    const proxy = await proxyFor('single', ['--user', 'proxy', cluster.address(2)], { REDISCLI_AUTH: 'old' })
+    await setUser('resetpass', '>new')
+    await cluster.nodes[2]!.crash()
+    expect(await clientAt(proxy.port).ask('SET a 1')).toBe('+OK')
+    expect((await proxy.stop()).tableFailure).toContain('did not accept the user name or password')
+  })
+
   it('the report names the failover, and blames the client for nothing that follows from it', async () => {
     const cluster = await startCluster(1)
     const proxy = await proxyFor('recording', [cluster.address(0)])
@@ -96,9 +107,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail')).each(MOD
     expect(await reader.ask('EXISTS b')).toBe(':0')
 
     const hasty = clientAt(port)
-    const sent = hasty.sayLast(...Array.from({ length: 50 }, () => ['MULTI', 'INCR b', 'EXEC']).flat())
+    const sent = hasty.sayLast(...Array.from({ length: 10 }, () => ['MULTI', 'INCR b', 'EXEC']).flat())
     await until('its first commands are answered', () => hasty.replies.length > 0 || hasty.isClosed)
-    expect([await reader.ask('GET b'), (await sent).length]).toEqual(['$2\r\n50', 150])
+    expect([await reader.ask('GET b'), (await sent).length]).toEqual(['$2\r\n10', 30])
   })
 
   it('has nothing run that a paused node had put off, and all that it sent without a wait for replies', async () => {

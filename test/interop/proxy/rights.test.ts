@@ -123,6 +123,24 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await listener.read(2)).toEqual([expect.stringContaining('a node has dropped its subscriptions'), CLOSED])
     })
 
+    it('runs EVALSHA in a transaction with the right to EVALSHA, also at a node that lacks the script', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* +@all -eval')
+      await everywhere('ACL SETUSER low on >pw ~* +@all -evalsha')
+      const port = await start()
+      const evalsha = `EVALSHA ${(await clientAt(port).ask('SCRIPT LOAD return(7)')).slice(-40)} 1 a`
+      await everywhere('SCRIPT FLUSH')
+      expect((await clientAt(port).say('AUTH app pw', 'MULTI', evalsha, 'EXEC')).at(-1)).toBe('*1\r\n:7')
+      expect((await clientAt(port).say('AUTH low pw', 'MULTI', evalsha, 'EXEC')).at(-1)).toEqual(refused('EXECABORT'))
+    })
+
+    it('lets nobody see a write of a pipeline before an earlier one at another node', async () => {
+      const port = await start()
+      const [producer, consumer] = [clientAt(port), clientAt(port)]
+      await cluster.nodes[0]!.call('client', 'pause', 500, 'write')
+      producer.write('SET b data', 'RPUSH a job')
+      expect(await consumer.say('BLPOP a 10', 'GET b')).toEqual([expect.stringContaining('job'), '$4\r\ndata'])
+    })
+
     it('has each node check the login', async () => {
       await everywhere('ACL SETUSER app on >pw ~* +@all')
       const port = await start()

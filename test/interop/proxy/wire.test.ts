@@ -127,6 +127,12 @@ for (const kind of ['redis-server', 'valkey-9', 'slotscope'] as const) describe.
       expect(await say('DBSIZE', 'FLUSHALL', 'DBSIZE', 'RANDOMKEY')).toEqual([':2000\r\n', '+OK\r\n', ':0\r\n', '$-1\r\n'])
     })
 
+    it('joins long lists of keys', async () => {
+      const say = await wireTo((await start('single')).port)
+      for (const tag of 'abc') await say(`EVAL for\ti=1,20000\tdo\tredis.call("set",KEYS[1]..i,1)end 1 {${tag}}`)
+      expect(new Set(elementsOf((await say('KEYS *'))[0]!)).size).toBe(60_000)
+    })
+
     it.each([2, 3] as const)('answers a subscriber in RESP%i as a standalone server does', async (protocol) => {
       const [alone] = await startNodes('redis-server', 1, ['--save', ''])
       onTestFinished(() => alone!.stop())
