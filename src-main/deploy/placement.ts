@@ -60,3 +60,6 @@ export function placementWarnings(nodes: readonly PlannedNode[], hosts: readonly
   const crowded = hosts.find((host) => 2 * primaries.filter((node) => node.host === host).length >= primaries.length)
   return warnIf(crowded !== undefined && primaries.length >= 3, 'no-majority', crowded)
 }
+
+/** A node's `host:port`, as a word of the shell. */
+export type AddressOf = (node: PlannedNode) => string

@@ -90,6 +90,12 @@ describe('pods', () => {
     expect(setOf({ ...PLANNED, settings: [...PLANNED.settings, 'appendfsync always'] }).spec!.template).not.toEqual(setOf(PLANNED).spec!.template)
   })
 
+  it.each<Partial<Layout>>([{ image: 'valkey/valkey:9.0.3' }, { withTls: true }])('keep their scripts while an export with %j replaces them', (layout) => {
+    const configMapOf = (chosen: Partial<Layout>): unknown => setOf(PLANNED, chosen).spec!.template.spec!.volumes![0]!.configMap!.name
+    expect(configMapOf(layout)).not.toBe(configMapOf({}))
+    expect(textOf('kubernetes', PLANNED, layout)).toContain(`kind: ConfigMap\nmetadata:\n  name: ${String(configMapOf(layout))}\n`)
+  })
+
   it('run the server of their image', () => {
     expect(setOf(PLANNED, { image: 'example.com/redis/valkey:9.0.3' }).spec!.template.spec!.containers[0]!.args?.[0]).toBe('valkey-server')
   })

@@ -17,12 +17,13 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   const { name, mayShareHosts } = planned.layout
   const warnings = [...planned.warnings, ...warnIf(sized.addedMaxmemory !== undefined, 'maxmemory-added', sized.addedMaxmemory), ...warnIf(mayShareHosts === true, 'shared-hosts')]
   const deployment = { ...planned, settings: sized.settings, warnings }
-  const { configMap, nodesService, clientService, labels } = namesOf(deployment)
+  const { nodesService, clientService, labels } = namesOf(deployment)
   const data = {
     'redis.conf': confText(deployment, [...portLines(deployment, PORTS.client), protectedModeLine(deployment), 'dir /data'], TLS_FOLDER),
     ...Object.fromEntries(podScripts(deployment).map(({ path, text }) => [path, text])),
   }
-  const checksum = createHash('sha256').update(JSON.stringify(data)).digest('hex')
+  // A running pod sees each change of its ConfigMap, and scripts for another server or for TLS would fail its probes. So other contents get another name.
+  const configMap = `${name}-conf-${createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 10)}`
   const client = { name: 'client', port: PORTS.client }
   const documents = [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: configMap, labels }, data },
@@ -31,7 +32,7 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
     { apiVersion: 'v1', kind: 'Service', metadata: { name: clientService, labels }, spec: { selector: labels, ports: [client] } },
     { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: nodesService, labels }, spec: { maxUnavailable: 1, selector: { matchLabels: labels } } },
     networkPolicy(deployment),
-    ...deployment.shards.map((_, shard) => statefulSet(deployment, shard, sized, checksum)),
+    ...deployment.shards.map((_, shard) => statefulSet(deployment, shard, sized, configMap)),
   ]
   return [
     { path: `${name}.yaml`, text: documents.map(yamlText).join('---\n') },

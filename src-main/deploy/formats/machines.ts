@@ -1,9 +1,10 @@
 import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import type { ExportedFile } from '../export-data.ts'
-import type { PlannedNode } from '../placement.ts'
-import { type AddressOf, createScript, waitReadyScript } from '../scripts/create-script.ts'
-import { beforeStopScript } from '../scripts/node-scripts.ts'
+import type { AddressOf, PlannedNode } from '../placement.ts'
+import { createScript, waitReadyScript } from '../scripts/create-script.ts'
+import { beforeStopScript, failBackScript } from '../scripts/node-scripts.ts'
+import { beforeStartScript } from '../scripts/recovery-scripts.ts'
 import { commonScript } from '../scripts/script.ts'
 import { secretNames, secretsScripts } from '../scripts/secrets-script.ts'
 import { type Part, readme } from './readme.ts'
@@ -26,6 +27,9 @@ export interface MachineFormat {
   readonly notes: readonly string[]
 }
 
+const FAIL_BACK = 'The cluster stops if it loses a machine that has half of the primaries or more. `restart.sh` moves them back to their first machines. After a reboot or another failover, run `fail-back.sh`, which is beside `wait-ready.sh`.'
+const LOST_FILES = 'If a node has lost its files, repeat the commands under Start, on the first machine too. A replica takes over with its keys, and the empty node becomes a replica. Remove its old id with `slotscope trib forget`.'
+
 /** With several machines, each gets a folder that is named after its address. */
 export function machineFiles(deployment: Deployment, format: MachineFormat): ExportedFile[] {
   const { hosts, nodes } = deployment
@@ -39,7 +43,7 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
     connect: [[format.connect], `Applications start from ${nodes.slice(0, 3).map(hostAddress).join(', ')}.`],
     change: [`${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`, format.restart],
     stop: [[format.stop], `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`],
-    notes: [...format.notes, ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
+    notes: [...format.notes, LOST_FILES, ...(isSpread ? [FAIL_BACK] : []), ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
   })]
 }
 
@@ -65,5 +69,7 @@ export function inFolder(folder: string, files: readonly DeployFile[]): DeployFi
 
 /** The scripts that all these formats have. Nobody restarts a replica that is down, so a primary does not wait long for one. */
 export function machineScripts(deployment: Deployment, secrets: string, addressOf: AddressOf): DeployFile[] {
-  return [createScript(deployment.nodes, addressOf), waitReadyScript(deployment.nodes, addressOf), beforeStopScript({ replicaSeconds: 3, drainSeconds: 2 }), commonScript(deployment, secrets)]
+  const primaries = deployment.nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
+  const failBack = deployment.hosts.length > 1 ? [failBackScript(primaries.map(addressOf))] : []
+  return [...failBack, createScript(deployment.nodes, addressOf), waitReadyScript(deployment.nodes, addressOf), beforeStartScript(deployment, addressOf), beforeStopScript({ replicaSeconds: 3, drainSeconds: 2 }), commonScript(deployment, secrets)]
 }

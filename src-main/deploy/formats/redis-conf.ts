@@ -33,7 +33,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
     ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, conf(node), '../../secrets') })),
     startScript(deployment, own),
     stopScript(own),
-    restartScript(own, './wait-ready.sh', [`./before-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
+    restartScript(deployment, own, (script) => `./${script}`, [`./before-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
     cliScript(host, port),
     startNodeScript(),
     ...machineScripts(deployment, '$HERE/secrets', hostAddress),
@@ -53,7 +53,7 @@ is_running() { pid=$(pid_of "$1") && [ "$(field "$HOST:$1" process_id info serve
 function startScript({ server }: Deployment, own: readonly PlannedNode[]): DeployFile {
   return clusterScript('start.sh', 'start.sh [PORT...]: starts each node that is not running.', `${ownPorts(own)}
 for port in "$@"; do
-  check_password "$HOST:$port"
+  check_node "$HOST:$port"
   is_running "$port" && continue
   (cd "$HERE" && mkdir -p "data/$port" log && ./start-node.sh ${server}-server "conf/redis-$port.conf")
   within 10 is_running "$port" || fail "The node at port $port did not start. Its log ends with: $(tail -n 5 "$HERE/log/redis-$port.log")"
@@ -69,7 +69,7 @@ has_ended() { ! kill -0 "$1" 2>/dev/null; }
 
 for port in "$@"; do
   pid=$(pid_of "$port") && ! has_ended "$pid" || continue
-  check_password "$HOST:$port"
+  check_node "$HOST:$port"
   is_running "$port" || fail "Process $pid does not answer at port $port. If it is no node, remove data/$port/redis.pid."
   wait_for "the node at port $port has stopped" has_stopped "$port"
   within 5 has_ended "$pid" || echo "The node at port $port has saved, and process $pid is still ending."

@@ -45,7 +45,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
     ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, [...hostNodeLines(deployment, node), `dir /var/lib/${name}/${node.port}`], secrets) })),
     ...inFolder('scripts', [
       // The unit stops its node even if no replica took over, so the script asks first.
-      restartScript(own, './wait-ready.sh', [`./before-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
+      restartScript(deployment, own, (script) => `./${script}`, [`./before-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
       cliScript(host, port),
       startNodeScript(),
       ...machineScripts(deployment, secrets, hostAddress),

@@ -1,9 +1,7 @@
 import type { DeployFile } from '../deploy-data.ts'
-import type { PlannedNode } from '../placement.ts'
+import type { AddressOf, PlannedNode } from '../placement.ts'
+import { REPLACE_LOST_PRIMARY } from './recovery-scripts.ts'
 import { clusterScript } from './script.ts'
-
-/** A node's `host:port`, as a word of the shell. */
-export type AddressOf = (node: PlannedNode) => string
 
 export function rangeWords({ slotRanges }: Pick<PlannedNode, 'slotRanges'>): string {
   return slotRanges.map(([first, last]) => `${first}-${last}`).join(' ')
@@ -13,13 +11,14 @@ export function rangeWords({ slotRanges }: Pick<PlannedNode, 'slotRanges'>): str
 export function createScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
   const primaries = nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
   const replicas = nodes.filter(({ primaryIndex }) => primaryIndex !== undefined)
-  return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots.', `NODES="${nodes.map(addressOf).join(' ')}"
+  return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots,\nand a node that has lost its files becomes a replica in its shard.', `NODES="${nodes.map(addressOf).join(' ')}"
 FIRST="${addressOf(nodes[0]!)}"
 NEW_REPLICAS=
 
 ${FUNCTIONS}
+${REPLACE_LOST_PRIMARY}
 for node in $NODES; do
-  check_password "$node"
+  check_node "$node"
   wait_for "$node answers" answers "$node"
 done
 
@@ -28,8 +27,10 @@ ${primaries.map((node) => `  serve "${addressOf(node)}" ${node.index + 1} ${rang
 fi
 
 for node in $NODES; do [ "$node" = "$FIRST" ] || must "$node" cluster meet "\${FIRST%:*}" "\${FIRST##*:}"; done
-for node in $NODES; do wait_for "$node knows all nodes" knows "$node" ${nodes.length}; done
-${replicas.map((node) => `follow "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
+IDS=$(for node in $NODES; do ask "$node" cluster myid; done)
+for node in $NODES; do wait_for "$node knows all nodes" knows_all "$node"; done
+for node in $NODES; do has_place "$node" || replace_lost_primary "$IDS" $NODES || :; done
+${primaries.map((node) => `rejoin ${[node, ...replicas.filter(({ primaryIndex }) => primaryIndex === node.index)].map((each) => `"${addressOf(each)}"`).join(' ')}\n`).join('')}${replicas.map((node) => `follow "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
   for id in $NEW_REPLICAS; do wait_for "$node knows all replicas" knows_replica "$node" "$id"; done
 done
 sh "$HERE/wait-ready.sh"
@@ -38,7 +39,7 @@ sh "$HERE/wait-ready.sh"
 
 export function waitReadyScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
   return clusterScript('wait-ready.sh', 'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).', `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
-  check_password "$node"
+  check_node "$node"
   wait_for "$node is ready" is_ready "$node"
 done
 echo "The cluster is ready at ${addressOf(nodes[0]!)}."
@@ -47,7 +48,8 @@ echo "The cluster is ready at ${addressOf(nodes[0]!)}."
 
 const FUNCTIONS = `info() { field "$1" "$2" cluster info; }
 answers() { ask "$1" ping | grep -qx PONG; }
-knows() { [ "$(ask "$1" cluster nodes | grep -v handshake | grep -c connected)" -ge "$2" ]; }
+knows_all() (known=$(ask "$1" cluster nodes | grep -v noaddr); for id in $IDS; do has "$known" "$id .*" || exit 1; done)
+has_place() { serves_slots "$1" || is_replica "$1"; }
 knows_replica() { ask "$1" cluster nodes | grep -q "^$2 .*slave"; }
 all_alone() { for each in $NODES; do [ "$(info "$each" cluster_known_nodes)" = 1 ] || return 1; done; }
 
@@ -60,8 +62,14 @@ serve() {
 
 # follow NODE PRIMARY. A node that has slots or a primary stays as it is.
 follow() {
-  if serves_slots "$1" || is_replica "$1"; then return; fi
+  if has_place "$1"; then return; fi
   must "$1" cluster replicate "$(ask "$2" cluster nodes | awk '$3 ~ /myself/ { print ($4 == "-" ? $1 : $4) }')"
   NEW_REPLICAS="$NEW_REPLICAS $(ask "$1" cluster myid)"
+}
+
+# rejoin NODE REPLICA...: a shard's first primary that has come back empty follows the replica that took over.
+rejoin() {
+  first=$1; shift
+  for mate in "$@"; do ! serves_slots "$mate" || follow "$first" "$mate"; done
 }
 `

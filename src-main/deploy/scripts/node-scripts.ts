@@ -6,9 +6,10 @@ export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules tha
 ! command -v docker-entrypoint.sh >/dev/null || set -- docker-entrypoint.sh "$@"
 `
 
-/** @param first lines that run before the server */
+/** @param first lines that run just before the server */
 export function startNodeScript(first = ''): DeployFile {
-  return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`${first}[ -n "$REDIS_PASSWORD" ] || exec "$@"
+  return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`sh "$HERE/before-start.sh" "$@"
+${first}[ -n "$REDIS_PASSWORD" ] || exec "$@"
 
 # Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines.
 escaped=$(printf %s "$REDIS_PASSWORD" | od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')
@@ -34,22 +35,9 @@ esac
 `)
 }
 
-export interface StopTimes {
-  /** How long a primary waits for a replica that can take over. */
-  readonly replicaSeconds: number
-  /** How long the node goes on redirecting clients. */
-  readonly drainSeconds: number
-}
-
-export function beforeStopScript({ replicaSeconds, drainSeconds }: StopTimes): DeployFile {
-  return clusterScript('before-stop.sh', 'before-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
-check_password "$self"
-! ask "$self" ping | grep -q 'Connection refused' || exit 0
-
-is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
-has_offset() { [ "$(field "$1" slave_repl_offset info replication)" -ge "$2" ] 2>/dev/null; }
+/** The primary is `$self`. */
+const FAIL_OVER = `has_offset() { [ "$(field "$1" slave_repl_offset info replication)" -ge "$2" ] 2>/dev/null; }
 unpause() { ask "$self" client unpause >/dev/null; }
-has_written_aof() { ! ask "$self" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
 
 # A replica loses its election if another one runs at the same moment, or if its last one was less than 4 node timeouts ago.
 # It can do without votes once the primary takes no writes and all earlier ones have arrived.
@@ -60,6 +48,48 @@ take_over() {
   within 10 is_replica "$self"
 }
 
+fail_over_to() {
+  [ "$(ask "$1" cluster failover)" = OK ] || return 1
+  within 6 is_replica "$self" || take_over "$1" || return 1
+  # Writes that wait get their redirect now. Redis 6.2 would keep them waiting until the pause ends.
+  unpause
+  echo "$1 has taken over from $self."
+}
+`
+
+/** Each failover moves a primary to another machine, until one machine may have most of them. */
+export function failBackScript(primaries: readonly string[]): DeployFile {
+  return clusterScript('fail-back.sh', 'Makes the first primary of each shard its primary again, so that the primaries are spread over the machines.', `${FAIL_OVER}
+fail_back() {
+  is_replica "$1" || return 0
+  self=$(field "$1" master_host info replication):$(field "$1" master_port info replication)
+  is_ready "$1" && fail_over_to "$1"
+}
+
+sh "$HERE/wait-ready.sh"
+for first in ${primaries.map((address) => `"${address}"`).join(' ')}; do
+  within 30 fail_back "$first" || fail "$first has not become a primary again. One machine may have most of the primaries."
+done
+sh "$HERE/wait-ready.sh"
+`)
+}
+
+export interface StopTimes {
+  /** How long a primary waits for a replica that can take over. */
+  readonly replicaSeconds: number
+  /** How long the node goes on redirecting clients. */
+  readonly drainSeconds: number
+}
+
+export function beforeStopScript({ replicaSeconds, drainSeconds }: StopTimes): DeployFile {
+  return clusterScript('before-stop.sh', 'before-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
+check_node "$self"
+! ask "$self" ping | grep -q 'Connection refused' || exit 0
+
+is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
+has_written_aof() { ! ask "$self" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
+
+${FAIL_OVER}
 # A node without slots has nothing to hand over. One that does not answer may have some.
 hand_over() {
   view=$(ask "$self" cluster nodes)
@@ -70,11 +100,7 @@ hand_over() {
   replica=$(echo "$known" | while read -r id node; do
     if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && ! is_stopping "$node"; then echo "$node"; break; fi
   done)
-  [ -n "$replica" ] && [ "$(ask "$replica" cluster failover)" = OK ] || return 1
-  within 6 is_replica "$self" || take_over "$replica" || return 1
-  # Writes that wait get their redirect now. Redis 6.2 would keep them waiting until the node has stopped.
-  unpause
-  echo "$replica has taken over from $self."
+  [ -n "$replica" ] && fail_over_to "$replica"
 }
 
 must_hand_over() { within ${replicaSeconds} hand_over || fail "No replica that is in sync has taken over from $self."; }

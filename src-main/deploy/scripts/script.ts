@@ -43,7 +43,9 @@ must() {
 field() (node=$1; name=$2; shift 2; ask "$node" "$@" | sed -n "s/^$name://p")
 has() { printf '%s\\n' "$1" | grep -qx "$2"; }
 is_live() { ask "$1" ping | grep -Eq '^(PONG|LOADING|BUSY|MASTERDOWN|ERR max)'; }
-is_replica() { [ "$(field "$1" role info replication)" = slave ]; }
+# INFO would call a replica a primary while it does not know its primary's address.
+is_replica() { ask "$1" cluster nodes | grep -q myself,slave; }
+primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
 serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }'; }
 
 # The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
@@ -72,6 +74,14 @@ wait_for() (
   within 5 "$@" || { echo "Waiting until $what."; within "\${WAIT_SECONDS:-300}" "$@"; } || fail "Gave up waiting until $what."
 )
 
-# Waiting does not help against a wrong password, so that ends the script at once.
-check_password() { ! ask "$1" ping | grep -q NOAUTH || fail "$1 does not accept this password."; }
+# Waiting does not help against a wrong password, or another server at the port of a node of this machine.
+check_node() (
+  state=$(ask "$1" info server)
+  ! has "$state" '.*NOAUTH.*' || fail "$1 does not accept this password."
+  has "$state" 'config_file:.*' || exit 0
+  used=$(printf '%s\\n' "$state" | sed -n 's/^config_file://p')
+  for conf in "$HERE/redis-\${1##*:}.conf" "$HERE/conf/redis-\${1##*:}.conf"; do
+    [ ! -e "$conf" ] || [ "$used" -ef "$conf" ] || fail "Another server has $1: it was not started with $conf. Stop it, or export with another --first-port."
+  done
+)
 `

@@ -166,6 +166,16 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       await release.untilCopied()
     })
 
+    it.runIf(IS_THOROUGH)('keeps its keys when all pods come back at once, and a primary has an empty volume', SLOW, async () => {
+      release.showLogsOnFailure()
+      const { kubelet, application } = release
+      await release.untilCopied()
+      const { name } = (await release.primaryOf(0)).object.metadata
+      await kubelet.lose(kubelet.pods, () => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true }))
+      await release.untilReady()
+      expect([await application.countKeys(), await release.ask(kubelet.pod(name), 'role')]).toEqual([1000, expect.stringMatching(/^slave/)])
+    })
+
     it.runIf(IS_THOROUGH)('keeps its keys when it is deleted and applied again', SLOW, async () => {
       release.showLogsOnFailure()
       await release.shell(release.lab.steps('Stop')[0]!)

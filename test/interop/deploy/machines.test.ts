@@ -1,7 +1,9 @@
+import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
 import { isMissing, slotscope } from '../../support/program.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
 import { Application } from './application.ts'
 import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
 import { paperMachines } from './paper-systemd.ts'
@@ -48,6 +50,32 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     expect(expectSuccess(await lab.shell('cat log/redis-7003.log'))).toContain('Taking over the master')
   })
 
+  it.each(KINDS.conf)('keeps its keys when a primary has lost its folder, after a stop and after a crash, on %s', SLOW, async (kind) => {
+    const lab = new ExportLab(kind)
+    onTestFinished(() => lab.close())
+    const env = { REDIS_PASSWORD: PASSWORD }
+    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
+    await lab.follow('Start', env)
+    const application = new Application(lab, 'host', () => '127.0.0.1:7002')
+    await application.fill()
+    const shell = async (commands: string): Promise<string> => expectSuccess(await lab.shell(commands, env))
+    const untilCopied = (primary: number, replica: number): Promise<unknown> => until('the replica has the keys', async () => (await shell(`./cli.sh -p ${primary} dbsize`)) === (await shell(`./cli.sh -p ${replica} dbsize`)))
+    await untilCopied(7000, 7003)
+    await shell('./stop.sh\nrm -r data/7000')
+    await lab.follow('Start', env)
+    expect([await application.countKeys(), await shell('./cli.sh -p 7000 role')]).toEqual([1000, expect.stringMatching(/^slave\n127.0.0.1\n7003\n/)])
+
+    await untilCopied(7001, 7004)
+    await shell('kill -9 "$(cat data/7001/redis.pid)"\nmv data/7001 lost')
+    await lab.follow('Start', env)
+    expect([await application.countKeys(), await shell('./cli.sh -p 7001 role')]).toEqual([1000, expect.stringMatching(/^slave\n127.0.0.1\n7004\n/)])
+
+    expectSuccess(await slotscope(['export', 'redis-conf', '--out', join(lab.folder, 'second')]))
+    for (const script of ['start.sh', 'create-cluster.sh', 'restart.sh', 'before-stop.sh 127.0.0.1:7000']) {
+      expect(await lab.shell(`second/${script}`, env), 'a second export leaves these nodes alone').toMatchObject({ code: 1, stderr: expect.stringMatching(/^Another server has 127.0.0.1:7000/) as string })
+    }
+  })
+
   it.each(KINDS.systemd)('as units on three machines keeps its keys through a rolling restart and the reboot of a machine, on %s', SLOW, async (kind) => {
     const lab = new ExportLab(kind)
     onTestFinished(() => lab.close())
@@ -62,6 +90,8 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
 
     await application.expectUndisturbedBy(async () => {
       for (const machine of machines) expectSuccess(await machine.shell(lab.steps('Restart')[0]!))
+      const primaries = expectSuccess(await machines[0]!.shell('sudo /etc/redis-cluster/cli.sh cluster nodes')).split('\n').filter((line) => line.includes('master'))
+      expect(primaries.map((line) => line.split(/[ :]/)[1]).sort(), 'each machine has a primary').toEqual(HOSTS)
       expectSuccess(await machines[1]!.shell(lab.steps('Stop')[0]!))
       expectSuccess(await machines[1]!.shell(`${start}sudo /etc/redis-cluster/wait-ready.sh`))
     })

@@ -34,6 +34,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     notes: [
       'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
       'Pods find each other by name at each start, so all may come back at new addresses. A pod with a new volume joins its shard as a replica; remove its old id with `slotscope trib forget`.',
+      'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when the rollout has ended.',
       'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. Move all slots off a shard before you delete it.',
       ...(needsPassword ? ['Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.'] : []),
     ],

@@ -7,7 +7,6 @@ export const TLS_FOLDER = '/etc/cluster-tls'
 export const INSTANCE_LABEL = 'app.kubernetes.io/instance'
 
 export interface Names {
-  readonly configMap: string
   /** The headless service, which gives each pod its name. */
   readonly nodesService: string
   readonly clientService: string
@@ -20,7 +19,6 @@ export interface Names {
 
 export function namesOf({ layout: { name } }: Deployment): Names {
   return {
-    configMap: `${name}-conf`,
     nodesService: `${name}-nodes`,
     clientService: `${name}-client`,
     passwordSecret: name,

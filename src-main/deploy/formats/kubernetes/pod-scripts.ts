@@ -2,6 +2,7 @@ import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import { beforeStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
+import { BEFORE_START_PURPOSE, forgetPrimaryAddress, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
 
@@ -13,7 +14,7 @@ export const GRACE_SECONDS = 180
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
 export function podScripts(deployment: Deployment): DeployFile[] {
   return [
-    startNodeScript(`sh "$HERE/before-start.sh"\nsh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
+    startNodeScript(`sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
     beforeStartScript(deployment),
     JOIN,
     probeScript(),
@@ -43,21 +44,17 @@ node_of() (
   return { path: 'pods.sh', text }
 }
 
-function beforeStartScript({ isPersistent }: Deployment): DeployFile {
-  return clusterScript('before-start.sh', 'Keeps a pod that comes back from replacing good keys with wrong ones, or with none.', `. "$HERE/pods.sh"
+function beforeStartScript(deployment: Deployment): DeployFile {
+  return clusterScript('before-start.sh', BEFORE_START_PURPOSE, `. "$HERE/pods.sh"
 STATE=/data/nodes.conf
 
-# A pod of another shard may have the old address of this replica's primary, and the replica would copy its keys. join.sh finds the right one.
-if [ -s "$STATE" ]; then
-  awk 'NR == FNR { if ($3 ~ /myself/) primary = $4; next }
-    $1 == primary && $3 !~ /noaddr/ { $2 = substr($2, match($2, /:[0-9]+@/)); $3 = $3 ",noaddr" }
-    { print }' "$STATE" "$STATE" > "$STATE.new"
-  sync "$STATE.new"
-  mv "$STATE.new" "$STATE"${isPersistent ? '\n  exit 0' : ''}
-fi
-
+${forgetPrimaryAddress(deployment)}
 # This pod has no keys. A replica that waits for its primary would copy that, so it must take over first.
-is_orphan() (node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" master_link_status:down && has "$state" 'db[0-9]*:keys=.*')
+# It may not have noticed yet that its primary is gone from this address.
+is_orphan() (
+  node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" 'db[0-9]*:keys=.*' || exit 1
+  has "$state" master_link_status:down || has "$state" "master_host:$POD_IP"
+)
 for pod in $(other_pods "$SHARD"); do
   while is_orphan "$pod"; do
     echo "Waiting until $pod, which has keys, takes over. If it does not, run CLUSTER FAILOVER FORCE there."
@@ -83,8 +80,8 @@ meet_all() {
 }
 
 follow() { [ "$(ask "$SELF" cluster replicate "$(ask "$1" cluster myid)")" = OK ] && echo "This pod is now a replica of $1."; }
-primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
 
+${REPLACE_LOST_PRIMARY}
 # Slots are dealt once: if any pod knows an owner, even one that is gone, an empty node must not take its place.
 are_slots_free() {
   for node in $SELF $NODES; do
@@ -104,9 +101,10 @@ take_place() {
     mates="$mates $node"
   done
   [ -z "$MISSING" ] || return 1
-  # A replica of a primary that is gone has the shard's keys, and will take over.
+  # A replica of a primary that is gone has the shard's keys, so it must take over.
+  ids=$(for node in $SELF $NODES; do ask "$node" cluster myid; done)
   first_id=$(ask "$first" cluster myid)
-  for node in $mates; do case $(primary_of "$node") in - | "$first_id") ;; *) return 1 ;; esac; done
+  for node in $mates; do case $(primary_of "$node") in - | "$first_id") ;; *) replace_lost_primary "$ids" $mates; return 1 ;; esac; done
   if [ "$POD_NAME" != "$SHARD-0" ]; then follow "$first"; return; fi
   are_slots_free $RANGES && add_slots "$SELF" $RANGES && echo "This pod now serves the slots$RANGES."
 }

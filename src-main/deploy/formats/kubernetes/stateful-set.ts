@@ -13,9 +13,9 @@ const POD_SECURITY = { runAsNonRoot: true, runAsUser: IMAGE_UID, runAsGroup: IMA
 
 /**
  * Each shard has its own, because pods of one StatefulSet share their labels, and the scheduler keeps pods apart by label.
- * @param checksum of the ConfigMap, so that a change there restarts the pods
+ * @param configMap its name, which changes with its contents and so restarts the pods
  */
-export function statefulSet(deployment: Deployment, shard: number, sized: Sized, checksum: string): unknown {
+export function statefulSet(deployment: Deployment, shard: number, sized: Sized, configMap: string): unknown {
   const { layout, shards, tls } = deployment
   const names = namesOf(deployment)
   const labels = { ...names.labels, shard: String(shard) }
@@ -31,7 +31,7 @@ export function statefulSet(deployment: Deployment, shard: number, sized: Sized,
     // Pods with the same number are primaries at the same time, and no host should have most of those.
     topologySpreadConstraints: [{ maxSkew: 1, topologyKey: HOST_KEY, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: names.labels }, matchLabelKeys: ['apps.kubernetes.io/pod-index'] }],
     containers: [serverContainer(deployment, sized), ...(layout.withMetrics === true ? [metricsContainer(deployment)] : [])],
-    volumes: [{ name: 'conf', configMap: { name: names.configMap } }, ...(tls === undefined ? [] : [{ name: 'tls', secret: { secretName: names.tlsSecret, defaultMode: 0o440 } }])],
+    volumes: [{ name: 'conf', configMap: { name: configMap } }, ...(tls === undefined ? [] : [{ name: 'tls', secret: { secretName: names.tlsSecret, defaultMode: 0o440 } }])],
   }
   return {
     apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: names.statefulSet(shard), labels },
@@ -42,7 +42,7 @@ export function statefulSet(deployment: Deployment, shard: number, sized: Sized,
       podManagementPolicy: 'Parallel',
       minReadySeconds: 5,
       selector: { matchLabels: labels },
-      template: { metadata: { labels, annotations: { 'checksum/conf': checksum, ...scraping } }, spec: pod },
+      template: { metadata: { labels, annotations: scraping }, spec: pod },
       volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: sized.storage } } } }],
     },
   }

@@ -1,0 +1,84 @@
+import type { DeployFile } from '../deploy-data.ts'
+import type { Deployment } from '../deployment.ts'
+import type { AddressOf } from '../placement.ts'
+import { clusterScript } from './script.ts'
+
+/*
+ * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So a replica starts without that address,
+ * and a node without keys does not start while a running replica still has it.
+ */
+
+export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
+
+/** Ends the script if the node at `$STATE` has its keys on disk. */
+export function forgetPrimaryAddress({ isPersistent }: Deployment): string {
+  return `# Another node may have the address of this replica's primary by now. The primary itself tells it again, with its id.
+if [ -s "$STATE" ]; then
+  awk 'NR == FNR { if ($3 ~ /myself/) primary = $4; next }
+    $1 == primary { $2 = substr($2, match($2, /:[0-9]+@/)); $3 = "master,noaddr" }
+    { print }' "$STATE" "$STATE" > "$STATE.new"
+  sync "$STATE.new"
+  mv "$STATE.new" "$STATE"${isPersistent ? '\n  exit 0' : ''}
+fi
+`
+}
+
+const BEST_OF = `# best_of NODE...: the replica that got furthest. A restart resets the offset, and then the number of keys decides.
+best_of() (
+  for node in "$@"; do
+    offset=$(field "$node" slave_repl_offset info replication)
+    echo "\${offset:-0} $(ask "$node" dbsize) $node"
+  done | sort -k1,1nr -k2,2nr | awk 'NR == 1 { print $NF }'
+)
+`
+
+/** A replica that has restarted never stands for election by itself, because it cannot tell how old its keys are. */
+export const REPLACE_LOST_PRIMARY = `${BEST_OF}
+# replace_lost_primary IDS NODE...: if these nodes follow a primary that is gone and has none of the IDS of all nodes, one takes over.
+replace_lost_primary() (
+  ids=$1; shift
+  lost='' orphans=''
+  for node in "$@"; do
+    primary=$(primary_of "$node")
+    case "- $ids" in *"$primary"*) continue ;; esac
+    [ "$primary" = "\${lost:-$primary}" ] && ask "$node" cluster nodes | grep -Eq "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]" || continue
+    lost=$primary orphans="$orphans $node"
+  done
+  [ -n "$lost" ] || exit 1
+  best=$(best_of $orphans)
+  echo "The primary $lost has lost its files. $best takes over."
+  ask "$best" cluster failover force >/dev/null
+  # Too few primaries may be left to vote.
+  within 6 serves_slots "$best" || ask "$best" cluster failover takeover >/dev/null
+  within 6 serves_slots "$best"
+)
+`
+
+/** For nodes with fixed addresses. */
+export function beforeStartScript(deployment: Deployment, addressOf: AddressOf): DeployFile {
+  return clusterScript('before-start.sh', `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`, String.raw`SETTINGS=$(cat "$2"; shift 2; printf '\n%s %s' "$@" | sed 's/^--//')
+setting() { printf '%s\n' "$SETTINGS" | awk -v name="$1" '$1 == name { value = $2 } END { print value }' | tr -d '"\r'; }
+HOST=$(setting cluster-announce-ip)
+PORT=$(setting ${deployment.tls === undefined ? 'port' : 'tls-port'})
+STATE=$(setting dir)/nodes.conf
+
+# The server will say that its port is taken.
+! is_live "$HOST:$PORT" || exit 0
+
+${forgetPrimaryAddress(deployment)}
+${BEST_OF}
+is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')
+orphans() { for node in ${deployment.nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do ! is_orphan "$node" || echo "$node"; done; }
+has_no_orphans() {
+  waiting=$(orphans)
+  [ -n "$waiting" ] || return 0
+  best=$(best_of $waiting)
+  ask "$best" cluster failover force >/dev/null
+  within 6 serves_slots "$best" && sleep 1
+  return 1
+}
+
+# This node has no keys. A replica that waits for it would copy that, so it must take over first.
+wait_for "a replica with the keys of $HOST:$PORT has taken over. If most primaries are down, start them, or run CLUSTER FAILOVER TAKEOVER on that replica" has_no_orphans
+`)
+}
