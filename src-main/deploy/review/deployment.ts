@@ -89,6 +89,8 @@ export interface RoleCommand {
   readonly place: Place
   readonly address: string
   readonly role: 'primary' | 'replica'
+  /** The slots that it gives; undefined if they are not all known. */
+  readonly slots: readonly number[] | undefined
 }
 
 /** Enough for the create script of the largest export, and a few seconds at most. */

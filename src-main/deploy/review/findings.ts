@@ -49,6 +49,10 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'refused-compose': (key) => `Compose will refuse this: ${key} is not known, not declared, or given twice.`,
   'refused-manifest': (field) => `Kubernetes will refuse this, or never start its pods. Correct ${field}.`,
   'service-without-pods': (target) => `The Service leads to no server (${target}). Check its selector and targetPort.`,
+  'read-only-data': (path) => `The server must write ${path}, which is on a read-only mount.`,
+  'same-sentinel-id': () => 'These sentinels have the same id, so each takes the others for itself and they never fail over. Remove "sentinel myid".',
+  'too-few-replicas': (counts) => `min-replicas-to-write is greater than the number of replicas (${counts}), so the primary refuses all writes.`,
+  'http-probe': (port) => `A probe asks port ${port} by HTTP, which the server does not speak, so it will never pass. Use exec or tcpSocket.`,
   'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. Run slotscope trib fix.`,
   'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Start it again, or let a replica take over.`,
 }
@@ -75,6 +79,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'same-data-file': (path) => `Several servers save their keys to ${path}, and after a restart load each other's. Give each its own dir.`,
   'failing-command': (command) => `A script runs ${command} without a file, so it changes nothing. A variable may be misspelt.`,
   'state-not-kept': (path) => `${path} is not on a persistent volume, so a pod that is replaced has forgotten its cluster and its keys.`,
+  'older-replica': () => 'This server is older than one that it may have to copy, and may not be able to read its snapshot. Use one version for all.',
   'node-failing': () => 'These nodes had failed, or could not be reached, when this was written.',
   'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix.`,
 }

@@ -24,6 +24,11 @@ describe('a primary with a replica and three sentinels', () => {
 
   it.each<[string, string, string, string[]]>([
     ['sentinel.conf', 'sentinel resolve-hostnames yes\n', '', [`sentinel-hostname ${SENTINELS} main`]],
+    ['sentinel.conf', 'shop pw', `shop pw\nsentinel myid ${'a'.repeat(40)}`, [`same-sentinel-id ${SENTINELS}`]],
+    ['sentinel.conf', 'main 6379', 'copy 6379', ['unread-part copy sentinel monitor shop → replicaof']],
+    ['compose.yaml', 'main 6379', 'main 6379 --replica-priority 0', ['no-replica main']],
+    ['compose.yaml', 'command: --requirepass', 'command: --min-replicas-to-write 2 --requirepass', ['too-few-replicas main 2 > 1']],
+    ['compose.yaml', 'copy: { image: "redis:7.2"', 'copy: { image: "redis:6.2"', ['older-replica copy']],
     ['sentinel.conf', 'main 6379', 'main 6380', [`unknown-primary ${SENTINELS} main:6380`]],
     ['sentinel.conf', 'main 6379', '127.0.0.1 6379', [`unknown-primary ${SENTINELS} 127.0.0.1:6379`]],
     ['sentinel.conf', '6379 2', '6379 4', [`quorum-too-high ${SENTINELS} 4 > 3`]],

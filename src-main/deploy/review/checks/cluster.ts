@@ -1,8 +1,9 @@
 import { isIP } from 'node:net'
+import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
 import { type Creation, type Deployment, isClustered, isStandIn, portsOf, type Server, valueOf } from '../deployment.ts'
 import type { Review, ReviewCode } from '../review-data.ts'
-import { isBefore } from '../settings/versions.ts'
+import { isBefore, isOlder } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, reach, serverAt, sharesNetwork, splitAddress } from './reach.ts'
@@ -26,6 +27,7 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
   if (shape === undefined && servers.some(isClustered) && !mayBeCreated) findings.add('not-created', [])
   // Without replicas, nobody needs masterauth yet; one that is wrong is still worth knowing.
   for (const node of nodes) if (shape?.replicas !== 0 || node.directives.has('masterauth')) checkReplicaLogin(deployment, node, nodes)
+  for (const node of shape?.replicas === 0 ? [] : nodes) if (nodes.some((other) => isOlder(node.version, other.version))) findings.add('older-replica', [node.name])
   return shape
 }
 
@@ -103,6 +105,7 @@ function checkCreation(deployment: Deployment, creation: Creation): Review['shap
   for (const node of nodes.filter((each) => each !== undefined)) {
     if (isOff(node)) findings.add('cluster-off', [node.name])
     if (!creation.usesTls && valueOf(node, 'port') === '0') findings.add('tls-incomplete', [by], '--tls')
+    if (creation.usesTls && node.isWhole && (valueOf(node, 'tls-port') ?? '0') === '0') findings.add('tls-incomplete', [node.name], 'tls-port')
     // redis-cli goes on after a password that nobody asked for.
     if (login !== undefined && accepts(node, NO_LOGIN) !== true) checkLogin(deployment, by, login, node, '--cluster create -a')
   }
@@ -138,5 +141,9 @@ function shapeByCommands(deployment: Deployment): Review['shape'] {
   }
   const primaries = [...roles.values()].filter((role) => role === 'primary').length
   if (primaries > 0 && primaries < 3) deployment.findings.add('few-primaries', [], primaries)
+  const dealt = deployment.roleCommands.filter(({ role }) => role === 'primary').map(({ slots }) => slots)
+  // With fewer primaries, the files may be those of one machine among several.
+  const missing = primaries < 3 || dealt.includes(undefined) ? 0 : SLOT_COUNT - new Set(dealt.flat()).size
+  if (missing > 0) deployment.findings.add('slots-uncovered', [], missing)
   return primaries === 0 ? undefined : { primaries, replicas: roles.size - primaries }
 }

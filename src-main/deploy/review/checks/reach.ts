@@ -95,6 +95,8 @@ export function serverAt(deployment: Deployment, from: { readonly name: string; 
   const found = reach(deployment, from.place, host, port)
   // An unknown value in a setting has been reported with its line.
   if (isUnknown(address) && missing === 'unknown-member') deployment.findings.addUnknown(from.name, '--cluster create', address)
+  // Whether the server runs at all depends on the command line of Compose.
+  if (typeof found !== 'string' && found.place.profiles && from.place.profiles === '') deployment.findings.add('unread-part', [found.name], `profiles: ${found.place.profiles}`)
   if (typeof found !== 'string') return found
   if (isUnknown(address)) return undefined
   if (found === 'unknown') {

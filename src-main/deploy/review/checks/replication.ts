@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { type Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
 import type { ReviewedNode } from '../review-data.ts'
-import { isBefore } from '../settings/versions.ts'
+import { isBefore, isOlder } from '../settings/versions.ts'
 import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
@@ -33,6 +33,10 @@ export function checkReplication(deployment: Deployment): Roles {
     return followed.has(server) ? 'primary' : isOpen || isUnknown(valueOf(server, 'cluster-enabled') ?? '') ? 'unknown' : 'standalone'
   }
   const roles: Roles = new Map(servers.map((server) => [server, roleOf(server)]))
+  for (const [server, role] of roles) {
+    const [needed, count] = [Number(valueOf(server, 'min-replicas-to-write')), [...primaryOf.values()].filter((primary) => primary === server).length]
+    if (role === 'primary' && !isOpen && server.startedBy !== undefined && !deployment.hasOutsiders && needed > count) findings.add('too-few-replicas', [server.name], `${needed} > ${count}`)
+  }
   for (const [{ name }, role] of roles) if (role === 'standalone' && !findings.has('cluster-off')) findings.add('standalone', [name])
   return roles
 }
@@ -42,6 +46,7 @@ function checkReplica(deployment: Deployment, replica: Server): Server | undefin
   const primary = serverAt(deployment, replica, address, 'unknown-primary')
   if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
   if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
+  if (isOlder(replica.version, primary?.version)) deployment.findings.add('older-replica', [replica.name])
   return primary
 }
 
@@ -77,6 +82,9 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
   const tooHigh = watches.find(({ quorum }) => quorum > watches.length)
   if (tooHigh !== undefined && isCounted && !deployment.hasOutsiders) findings.add('quorum-too-high', names, `${tooHigh.quorum} > ${watches.length}`)
   else if (watches.length < 3 && !isUnknown(watches[0]!.group)) findings.add('few-sentinels', names, watches.length)
+  for (const [id, same] of Map.groupBy(watches, ({ sentinel }) => sentinelOption(sentinel, 'myid')?.[0])) {
+    if (id !== undefined && !isUnknown(id) && same.length > 1) findings.add('same-sentinel-id', same.map(({ sentinel }) => sentinel.name))
+  }
   for (const { sentinel, group, primary } of watches) {
     const replicas = [...primaryOf].filter(([, followed]) => followed === primary && primary !== undefined).map(([replica]) => replica)
     const login = { user: sentinelOption(sentinel, 'auth-user', group)?.[0], password: sentinelOption(sentinel, 'auth-pass', group)?.[0] }
@@ -84,9 +92,11 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     for (const server of primary === undefined || !sentinel.isWhole ? [] : [primary, ...replicas]) if (accepts(server, NO_LOGIN) !== true) checkLogin(deployment, sentinel.name, login, server, 'sentinel auth-pass')
     const ownLogin = { user: sentinelOption(sentinel, 'sentinel-user')?.[0], password: sentinelOption(sentinel, 'sentinel-pass')?.[0] ?? valueOf(sentinel, 'requirepass') }
     if (sentinel !== watches[0]!.sentinel && accepts(watches[0]!.sentinel, NO_LOGIN) === false) checkLogin(deployment, sentinel.name, ownLogin, watches[0]!.sentinel, 'sentinel sentinel-pass')
+    // What Sentinel does with a replica that it is told to watch depends on its version and on timing.
+    if (primary !== undefined && primaryOf.get(primary) !== undefined) findings.add('unread-part', [primary.name], `sentinel monitor ${group} → replicaof`)
     if (primary === undefined || primaryOf.has(primary) || isClustered(primary)) continue
     if (primary.directives.has('rename-command config')) findings.add('unread-part', [primary.name], 'rename-command CONFIG')
-    if (replicas.length === 0 && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
+    if (replicas.every((replica) => valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
     for (const replica of replicas) {
       checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
       if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')

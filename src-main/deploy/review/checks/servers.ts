@@ -13,6 +13,8 @@ export function checkServers(deployment: Deployment): void {
   for (const server of deployment.servers.filter(({ isWhole }) => isWhole)) {
     checkListening(deployment, server)
     checkTls(deployment, server)
+    const ports = listeningPorts(server)
+    for (const port of ports.filter((each, at) => each > 0 && ports.indexOf(each) !== at)) deployment.findings.add('same-port', [server.name], port)
   }
   for (const place of deployment.places) checkPublished(deployment, place)
   checkPorts(deployment)

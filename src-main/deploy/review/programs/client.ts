@@ -1,4 +1,5 @@
 import { asciiLower } from '../../../engine/ascii.ts'
+import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
 import type { Login } from '../deployment.ts'
 import type { Machine } from '../machine.ts'
@@ -24,7 +25,7 @@ export function followClient(machine: Machine, call: Call): Status {
   const role = /^cluster addslots/.test(command) ? 'primary' : command === 'cluster replicate' ? 'replica' : undefined
   if (operands.includes('create') && (options.has('--cluster') || !call.program.endsWith('cli'))) create(machine, call, operands.slice(operands.indexOf('create') + 1), options)
   else if (role !== undefined) {
-    deployment.roleCommands.push({ by, place, address: `${host}:${port}`, role })
+    deployment.roleCommands.push({ by, place, address: `${host}:${port}`, role, slots: slotsOf(command, operands.slice(2)) })
     machine.isInvolved = true
   } else if (/^(replicaof|slaveof|sentinel (monitor|set)|config set|acl setuser)\b/.test(command) && machine.setup.image !== undefined) {
     machine.findings.add('unread-part', [by], /^(replicaof|slaveof)/.exec(command)?.[0] ?? command)
@@ -32,6 +33,15 @@ export function followClient(machine: Machine, call: Call): Status {
     machine.isInvolved = true
   } else if (isLoopback(host) && !options.has('-s') && !options.has('-u') && !operands.some(isUnknown)) machine.askedPorts.push(Number(port))
   return printUnknown(call)
+}
+
+/** A single slot is mostly one round of a loop, which is not followed to its end. */
+function slotsOf(command: string, words: readonly string[]): number[] | undefined {
+  const numbers = words.map(Number)
+  if (numbers.length < 2 || !numbers.every((slot) => slot >= 0 && slot < SLOT_COUNT)) return undefined
+  if (command === 'cluster addslots') return numbers
+  const ranges = numbers.flatMap((first, at) => (at % 2 === 0 ? [{ first, length: (numbers[at + 1] ?? first) - first + 1 }] : []))
+  return ranges.reduce((sum, { length }) => sum + Math.max(0, length), 0) > SLOT_COUNT ? undefined : ranges.flatMap(({ first, length }) => Array.from({ length }, (_, at) => first + at))
 }
 
 function create(machine: Machine, call: Call, members: readonly string[], options: ReadonlyMap<string, string>): void {

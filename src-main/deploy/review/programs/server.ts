@@ -30,6 +30,8 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
     stateFile: storedPath(files, statePath), dataFile: storedPath(files, isStarted || posix.isAbsolute(valueOf(settings, 'dir') ?? '') ? dataPath(settings, folder) : undefined),
   }
   if (settings.isSentinel && (configFile === undefined || files.locate(configFile).mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
+  const unwritable = settings.isSentinel ? undefined : [statePath, dataPath(settings, folder)].find((path) => path !== undefined && files.locate(path).mount?.isReadOnly === true)
+  if (unwritable !== undefined) findings.add('read-only-data', [name], unwritable)
   if (image?.family === 'official') checkPaths(machine, server, folder)
   machine.isInvolved = true
   if (!isRepeat(machine, server)) add(machine, server, call)

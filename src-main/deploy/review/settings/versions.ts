@@ -79,3 +79,8 @@ export function refusalOfSkipped(name: string, words: readonly string[]): string
   if (YES_OR_NO.test(name)) return /^(yes|no)$/i.test(words[0]!) ? undefined : 'argument must be \'yes\' or \'no\''
   return ANY_TEXT.test(name) || /^-?\d+[kmg]?b?$/i.test(words[0]!) ? undefined : 'argument must be a number'
 }
+
+/** Whether both are known, and the first is an earlier release of the same server. */
+export function isOlder(one: ServerVersion | undefined, other: ServerVersion | undefined): boolean {
+  return one !== undefined && one.server === other?.server && one.number < other.number
+}

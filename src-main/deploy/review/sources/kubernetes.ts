@@ -33,6 +33,7 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
   const pods = own.flatMap((object) => podsOf(deployment, object))
   const services = all.filter(({ kind }) => kind === 'Service')
   for (const service of services) for (const pod of pods) if (selects(service, pod)) addRoutes(service, pod)
+  for (const pod of pods) checkNamespaces(pod, all)
   for (const pod of pods) followPod(docker, pod, all)
   for (const service of services) if (own.includes(service)) checkService(deployment, service, pods)
   for (const object of own) {
@@ -57,6 +58,7 @@ function podsOf(deployment: Deployment, object: Fields): Pod[] {
   const findings = new Findings()
   if (object['apiVersion'] !== apiVersion) findings.add('refused-manifest', [name], `apiVersion: ${textOf(object['apiVersion'])} → ${apiVersion}`)
   else if (apiVersion === 'apps/v1' && (at(object, 'spec.selector') === undefined || !matches(at(object, 'spec.selector.matchLabels') ?? {}, { labels }))) findings.add('refused-manifest', [name], 'spec.selector')
+  if (listOf(at(object, 'spec.volumeClaimTemplates')).some((claim) => at(claim, 'spec.resources.requests.storage') === undefined)) findings.add('refused-manifest', [name], 'volumeClaimTemplates: resources.requests.storage')
   const count = Number(at(object, 'spec.replicas') ?? 1)
   if (kind === 'DaemonSet' || !(count + deployment.places.length <= MOST_PODS)) findings.add('unknown-value', [name], 'replicas')
   return Array.from({ length: count + deployment.places.length <= MOST_PODS ? Math.max(0, count) : 1 }, (_, index) => {
@@ -66,6 +68,15 @@ function podsOf(deployment: Deployment, object: Fields): Pod[] {
     const subdomain = textOf(kind === 'StatefulSet' ? at(object, 'spec.serviceName') : at(template, 'spec.subdomain'))
     return { place, subdomain, findings, labels: { ...labels, ...ofSet }, spec: fieldsOf(template['spec']), claims: listOf(at(object, 'spec.volumeClaimTemplates')).map((claim) => nameOf(fieldsOf(claim))) }
   })
+}
+
+/** A pod uses only what is in its own namespace. Where one of the two names none, the command line decides. */
+function checkNamespaces({ place, spec, subdomain, findings }: Pod, objects: readonly Fields[]): void {
+  const mounted = listOf(spec['volumes']).flatMap((volume) => [['ConfigMap', at(volume, 'configMap.name')], ['Secret', at(volume, 'secret.secretName')]])
+  for (const [kind, name] of [...mounted, ['Service', subdomain]]) {
+    const spaces = objects.filter((object) => object['kind'] === kind && nameOf(object) === name).map((object) => textOf(at(object, 'metadata.namespace')) || 'default')
+    if (spaces.length > 0 && !spaces.includes(place.namespace ?? 'default')) findings.add('unknown-value', [textOf(name)], `metadata.namespace: ${spaces[0]} ≠ ${place.namespace ?? 'default'}`)
+  }
 }
 
 function matches(selector: unknown, { labels }: Pick<Pod, 'labels'>): boolean {
@@ -89,7 +100,7 @@ function addRoutes(service: Fields, pod: Pod): void {
   if (name === pod.subdomain) place.names.unshift(`${textOf(pod.spec['hostname']) || place.name}.${name}`)
   if (at(service, 'spec.clusterIP') === 'None') return void place.names.push(name)
   const isExposed = /^(NodePort|LoadBalancer)$/.test(textOf(at(service, 'spec.type')))
-  for (const port of listOf(at(service, 'spec.ports'))) place.routes.push({ name, port: Number(at(port, 'port')), targetPort: portOf(pod, at(port, 'targetPort') ?? at(port, 'port')), isExposed })
+  for (const port of listOf(at(service, 'spec.ports'))) place.routes.push({ name, port: Number(at(port, 'port')), targetPort: at(port, 'protocol') === 'UDP' ? 0 : portOf(pod, at(port, 'targetPort') ?? at(port, 'port')), isExposed })
 }
 
 function portsAt({ servers }: Deployment, place: Place): number[] {

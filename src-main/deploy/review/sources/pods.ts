@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import type { Place } from '../deployment.ts'
+import { listeningPorts, type Place } from '../deployment.ts'
 import { isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'
 import { filled, unknown } from '../unknown.ts'
@@ -21,6 +21,9 @@ export interface Pod {
 
 const CONTAINER_KEY = /^(name|image|imagePullPolicy|command|args|workingDir|ports|env|envFrom|resources|resizePolicy|restartPolicy.*|volumeMounts|volumeDevices|(liveness|readiness|startup)Probe|lifecycle|terminationMessage.*|securityContext|stdin|stdinOnce|tty)$/
 
+const PROBES = ['readinessProbe', 'livenessProbe', 'startupProbe']
+const UNITS: Readonly<Record<string, number>> = { '': 1, 'm': 1e-3, 'k': 1e3, 'M': 1e6, 'G': 1e9, 'T': 1e12, 'Ki': 2 ** 10, 'Mi': 2 ** 20, 'Gi': 2 ** 30, 'Ti': 2 ** 40 }
+
 type Volume = Omit<Mount, 'target' | 'source'>
 
 /** Follows a pod's init containers and then its containers. @param objects all that the manifests hold */
@@ -39,12 +42,12 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     const { environment, hasOtherVariables } = environmentOf(pod, container, objects)
     const [command, args] = ['command', 'args'].map((key) => (container[key] === undefined ? undefined : listOf(container[key]).map((word) => withReferences(textOf(word), environment))))
     const words = [...(command ?? image.entrypoint), ...(args ?? (command === undefined ? image.command : []))]
-    for (const field of refusedFields(container, spec, words[0] ?? '')) findings.add('refused-manifest', [name], field)
+    for (const field of [...refusedFields(container, spec, words[0] ?? ''), ...refusedResources(container), ...(image.family === 'official' && dockerfile === '' ? refusedUser(container, spec) : [])]) findings.add('refused-manifest', [name], field)
     const mounts = mountsOf(container, volumes, (volume) => findings.add('refused-manifest', [name], `volumeMounts: ${volume}`))
     const hadOthers = place.hasOthers
     const machine = followContainer(docker.deployment, {
       name, image, place, words, environment, hasOtherVariables, mounts, findings, hostname: textOf(spec['hostname']) || place.name, folder: textOf(container['workingDir']) || undefined, isInteractive: false,
-      probes: ['readinessProbe', 'livenessProbe', 'startupProbe'].map((key) => probeOf(container, container[key])),
+      probes: PROBES.map((key) => probeOf(container, container[key])),
       isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
     })
     // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.
@@ -52,6 +55,8 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     if (first.includes(container) && machine.files.reads.length > 0) docker.deployment.others.delete(name)
     if (first.includes(container)) place.hasOthers = hadOthers
     else if (machine.servers.length > 0 || docker.machine(place.name)?.setup.place !== place) docker.remember(place.name, machine)
+    const httpPorts = PROBES.map((key) => portNumberOf(container, at(container[key], 'httpGet.port')))
+    for (const port of machine.servers.flatMap(listeningPorts)) if (port > 0 && httpPorts.includes(port)) docker.deployment.findings.add('http-probe', [name], port)
     if (machine.servers.length > 0 && at(container, 'lifecycle.postStart') !== undefined) docker.deployment.findings.add('unread-part', [name], 'postStart')
   }
 }
@@ -65,11 +70,29 @@ function refusedFields(container: Fields, spec: Fields, program: string): string
   return [...Object.keys(container).filter((key) => !CONTAINER_KEY.test(key)), ...(texts.every((text) => typeof text === 'string') ? [] : ['command, args, env: 1 → "1"']), ...(mayRun ? [] : ['configMap.defaultMode: 0755'])]
 }
 
+function refusedResources(container: Fields): string[] {
+  const amountOf = (path: string): number => {
+    const [, number, unit = ''] = /^([\d.]+)(\w*)$/.exec(textOf(at(container, `resources.${path}`))) ?? []
+    return Number(number) * (UNITS[unit] ?? NaN)
+  }
+  return ['cpu', 'memory'].filter((name) => amountOf(`requests.${name}`) > amountOf(`limits.${name}`)).map((name) => `resources.requests.${name} > limits`)
+}
+
+/** The official images start as root. */
+function refusedUser(container: Fields, spec: Fields): string[] {
+  const [isNonRoot, user] = ['runAsNonRoot', 'runAsUser'].map((key) => at(container, `securityContext.${key}`) ?? at(spec, `securityContext.${key}`))
+  return isNonRoot === true && (user ?? 0) === 0 ? ['securityContext.runAsUser'] : []
+}
+
+/** A port may be given by its name. */
+function portNumberOf(container: Fields, port: unknown): number {
+  return port === undefined ? NaN : Number(at(listOf(container['ports']).find((each) => at(each, 'name') === port), 'containerPort') ?? port)
+}
+
 /** A probe as a command. One that only connects is as good as a PING. */
 function probeOf(container: Fields, probe: unknown): string[] {
   const port = at(probe, 'tcpSocket.port')
-  const named = listOf(container['ports']).find((each) => at(each, 'name') === port)
-  return port === undefined ? listOf(at(probe, 'exec.command')).map(textOf) : ['redis-cli', '-p', textOf(at(named, 'containerPort') ?? port), 'ping']
+  return port === undefined ? listOf(at(probe, 'exec.command')).map(textOf) : ['redis-cli', '-p', String(portNumberOf(container, port)), 'ping']
 }
 
 /** `$(NAME)` in arguments and variables. */

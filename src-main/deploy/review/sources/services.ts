@@ -77,7 +77,7 @@ export class Docker {
   #ownPlace(name: string, fields: Fields, findings: Findings): Place {
     const listed = listOf(fields['networks']).map((network) => [textOf(network), undefined] as const)
     const mapped = Object.entries(fieldsOf(fields['networks'])).map(([network, how]) => [network, textOf(at(how, 'ipv4_address')) || undefined] as const)
-    const networks = listed.length + mapped.length === 0 ? [['default', undefined] as const] : [...listed, ...mapped]
+    const networks = listed.length + mapped.length === 0 && fields['network_mode'] !== 'none' ? [['default', undefined] as const] : [...listed, ...mapped]
     const aliases = Object.values(fieldsOf(fields['networks'])).flatMap((how) => listOf(at(how, 'aliases')))
     const ports = listOf(fields['ports']).map((entry) => ({ entry, published: publicationsOf(entry) }))
     for (const { entry } of ports.filter(({ published }) => published === undefined)) findings.addUnknown(name, 'ports', JSON.stringify(entry))
