@@ -50,10 +50,12 @@ STATE=/data/nodes.conf
 
 ${forgetPrimaryAddress(deployment)}
 # This pod has no keys. A replica that waits for its primary would copy that, so it must take over first.
-# It may not have noticed yet that its primary is gone from this address.
 is_orphan() (
   node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" 'db[0-9]*:keys=.*' || exit 1
-  has "$state" master_link_status:down || has "$state" "master_host:$POD_IP"
+  # Its primary is surely gone, and a replica that has restarted would not stand for election by itself.
+  if has "$state" "master_host:$POD_IP"; then ask "$node" cluster failover force >/dev/null; exit 0; fi
+  # With its old id, this pod would be followed to any address.
+  [ -s "$STATE" ] && has "$state" master_link_status:down
 )
 for pod in $(other_pods "$SHARD"); do
   while is_orphan "$pod"; do
