@@ -26,7 +26,7 @@ spec:
   serviceName: nodes
   replicas: 3
   selector: { matchLabels: { app: cache } }
-  volumeClaimTemplates: [{ metadata: { name: data } }]
+  volumeClaimTemplates: [{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }]
   template:
     metadata: { labels: { app: cache } }
     spec:
