@@ -56,6 +56,8 @@ replace_lost_primary() (
 
 /** For nodes with fixed addresses. */
 export function beforeStartScript(deployment: Deployment, addressOf: AddressOf): DeployFile {
+  const shards = Map.groupBy(deployment.nodes, ({ index, primaryIndex }) => primaryIndex ?? index)
+  const shardLines = [...shards.values()].map((nodes) => nodes.map((node) => `${addressOf(node)} `).join(''))
   return clusterScript('before-start.sh', `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`, String.raw`SETTINGS=$(cat "$2"; shift 2; printf '\n%s %s' "$@" | sed 's/^--//')
 setting() { printf '%s\n' "$SETTINGS" | awk -v name="$1" '$1 == name { value = $2 } END { print value }' | tr -d '"\r'; }
 HOST=$(setting cluster-announce-ip)
@@ -68,7 +70,8 @@ STATE=$(setting dir)/nodes.conf
 ${forgetPrimaryAddress(deployment)}
 ${BEST_OF}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')
-orphans() { for node in ${deployment.nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do ! is_orphan "$node" || echo "$node"; done; }
+SHARDS="${shardLines.join('\n')}"
+orphans() { for node in $(echo "$SHARDS" | grep ":$PORT "); do ! is_orphan "$node" || echo "$node"; done; }
 has_no_orphans() {
   waiting=$(orphans)
   [ -n "$waiting" ] || return 0
