@@ -83,8 +83,9 @@ export function publicationsOf(entry: unknown): Publication[] | undefined {
   const [, hostIp = '', published = '', target] = /^(?:(?:(.*):)?([\d-]*):)?(\d[\d-]*)(?:\/tcp)?$/.exec(written) ?? []
   if (target === undefined) return undefined
   const [first = 0, last = first] = target.split('-').map(Number)
+  const [lowest = 0, highest = lowest] = published.split('-').map(Number)
   // Of a range of the host's ports for one port of the container, Docker takes any that is free.
-  const firstOnHost = first === last && published.includes('-') ? 0 : Number(published.split('-')[0])
+  const firstOnHost = first === last && highest > lowest ? 0 : lowest
   const length = Math.min(MOST_PORTS_IN_RANGE, Math.max(0, last - first + 1))
   return Array.from({ length }, (_, index) => ({ hostIp: hostIp === '0.0.0.0' ? '' : hostIp, hostPort: firstOnHost && firstOnHost + index, port: first + index, isInRange: length > 1 }))
 }
