@@ -10,12 +10,15 @@ import { clusterScript } from './script.ts'
 
 export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
 
-/** Ends the script if the node at `$STATE` has its keys on disk. */
-export function forgetPrimaryAddress({ isPersistent }: Deployment): string {
+/**
+ * Ends the script if the node at `$STATE` has its keys on disk.
+ * @param forgetsAll whether a replica forgets the other primaries too. Valkey would take an old address from the gossip of another replica.
+ */
+export function forgetPrimaryAddress({ isPersistent }: Deployment, forgetsAll = false): string {
   return `# Another node may have the address of this replica's primary by now. The primary itself tells it again, with its id.
 if [ -s "$STATE" ]; then
   awk 'NR == FNR { if ($3 ~ /myself/) primary = $4; next }
-    $1 == primary { $2 = substr($2, match($2, /:[0-9]+@/)); $3 = "master,noaddr" }
+    ${forgetsAll ? 'primary != "-" && $3 ~ /master/' : '$1 == primary'} { $2 = substr($2, match($2, /:[0-9]+@/)); $3 = "master,noaddr" }
     { print }' "$STATE" "$STATE" > "$STATE.new"
   sync "$STATE.new"
   mv "$STATE.new" "$STATE"${isPersistent ? '\n  exit 0' : ''}
@@ -67,7 +70,7 @@ STATE=$(setting dir)/nodes.conf
 # The server will say that its port is taken.
 ! is_live "$HOST:$PORT" || exit 0
 
-${forgetPrimaryAddress(deployment)}
+${forgetPrimaryAddress(deployment, deployment.server === 'valkey')}
 ${BEST_OF}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')
 SHARDS="${shardLines.join('\n')}"
