@@ -31,7 +31,7 @@ best_of() (
   for node in "$@"; do
     offset=$(field "$node" slave_repl_offset info replication)
     echo "\${offset:-0} $(ask "$node" dbsize) $node"
-  done | sort -k1,1nr -k2,2nr | awk 'NR == 1 { print $NF }'
+  done | awk 'NR == 1 || $1 + 0 > offset || ($1 + 0 == offset && $2 + 0 > keys) { offset = $1 + 0; keys = $2 + 0; best = $NF } END { print best }'
 )
 `
 
