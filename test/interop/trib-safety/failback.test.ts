@@ -51,10 +51,14 @@ describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))('a kille
     await fillSlots(source, [SLOT], KEY_COUNT)
     // A replica that is still waiting for its first sync would show the copies only after the hand-over.
     await until('the replica is in sync', () => isSynced(replica), 30_000)
+    // The hand-over is a write, so the move can't get past its copies.
+    await source.call('client', 'pause', 100_000, 'write')
     const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '200')
     await until('copies have arrived', async () => (await keysOfSlots(replica, [SLOT])) > 0)
     child.kill('SIGKILL')
     await ended
+    await until('the source has dropped the hand-over', async () => (await source.text('info', 'clients')).includes('blocked_clients:0'))
+    await source.call('client', 'unpause')
     const [deleted, changed] = (await target.call('cluster', 'getkeysinslot', SLOT, 2)) as [string, string]
     expect([await source.call('del', deleted), await source.call('set', changed, 'newer')]).toEqual([1, 'OK'])
     await failOver(replica, target)
