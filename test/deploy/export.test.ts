@@ -76,7 +76,7 @@ describe('pods', () => {
 
   it('fail over before they stop, with time to wait for a replica', () => {
     const { containers, terminationGracePeriodSeconds } = setOf(PLANNED).spec!.template.spec!
-    expect(containers[0]!.lifecycle?.preStop?.exec?.command).toContain('/etc/cluster/before-stop.sh')
+    expect(containers[0]!.lifecycle?.preStop?.exec?.command).toContain('/etc/cluster/pre-stop.sh')
     expect(terminationGracePeriodSeconds).toBeGreaterThan(120)
   })
 

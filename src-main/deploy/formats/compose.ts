@@ -47,7 +47,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
     { path: 'compose.yaml', text: yamlText(composeOf(deployment, own)) },
     { path: 'redis.conf', text: confText(deployment, ['# Ports and addresses are in compose.yaml.', 'bind 0.0.0.0', protectedModeLine(deployment), 'dir /data'], SECRETS) },
     restartScript(deployment, own, (script) => `docker compose exec -T ${serviceName(own[0]!)} sh ${SCRIPTS}/${script}`, [
-      `docker compose exec -T "node-$port" sh ${SCRIPTS}/before-stop.sh "127.0.0.1:$port"`,
+      `docker compose exec -T "node-$port" sh ${SCRIPTS}/pre-stop.sh "127.0.0.1:$port"`,
       'docker compose up -d --no-deps --force-recreate "node-$port"',
     ]),
     ...inFolder('scripts', [cliScript('"$ANNOUNCE_IP"', own[0]!.port), startNodeScript(THROUGH_ENTRYPOINT), probeScript(), ...machineScripts(deployment, SECRETS, addressOf)]),

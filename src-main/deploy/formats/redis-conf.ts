@@ -33,7 +33,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
     ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, conf(node), '../../secrets') })),
     startScript(deployment, own),
     stopScript(own),
-    restartScript(deployment, own, (script) => `./${script}`, [`./before-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
+    restartScript(deployment, own, (script) => `./${script}`, [`./pre-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
     cliScript(host, port),
     startNodeScript(),
     ...machineScripts(deployment, '$HERE/secrets', hostAddress),

@@ -45,7 +45,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
     ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, [...hostNodeLines(deployment, node), `dir /var/lib/${name}/${node.port}`], secrets) })),
     ...inFolder('scripts', [
       // The unit stops its node even if no replica took over, so the script asks first.
-      restartScript(deployment, own, (script) => `./${script}`, [`./before-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
+      restartScript(deployment, own, (script) => `./${script}`, [`./pre-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
       cliScript(host, port),
       startNodeScript(),
       ...machineScripts(deployment, secrets, hostAddress),
@@ -65,7 +65,7 @@ PartOf=${name}.target
 [Service]
 Type=notify
 ExecStart=/bin/sh /etc/${name}/start-node.sh /usr/bin/${server}-server /etc/${name}/redis-%i.conf --supervised systemd
-ExecStop=-/bin/sh /etc/${name}/before-stop.sh ${own[0]!.host}:%i
+ExecStop=-/bin/sh /etc/${name}/pre-stop.sh ${own[0]!.host}:%i
 Restart=on-failure
 # Loading and saving many keys takes long.
 TimeoutStartSec=infinity

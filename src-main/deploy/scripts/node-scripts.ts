@@ -81,8 +81,8 @@ export interface StopTimes {
   readonly drainSeconds: number
 }
 
-export function beforeStopScript({ replicaSeconds, drainSeconds }: StopTimes): DeployFile {
-  return clusterScript('before-stop.sh', 'before-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
+export function preStopScript({ replicaSeconds, drainSeconds }: StopTimes): DeployFile {
+  return clusterScript('pre-stop.sh', 'pre-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
 check_node "$self"
 ! ask "$self" ping | grep -q 'Connection refused' || exit 0
 

@@ -27,7 +27,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     await application.expectUndisturbedBy(() => lab.follow('Restart', env))
     expect(new Set([...before, ...(await pids())]).size).toBe(12)
 
-    expect(await lab.shell('./stop.sh 7003\n./before-stop.sh 127.0.0.1:7000', env)).toMatchObject({ code: 1, stderr: 'No replica that is in sync has taken over from 127.0.0.1:7000.\n' })
+    expect(await lab.shell('./stop.sh 7003\n./pre-stop.sh 127.0.0.1:7000', env)).toMatchObject({ code: 1, stderr: 'No replica that is in sync has taken over from 127.0.0.1:7000.\n' })
     expect(await lab.shell('WAIT_SECONDS=0 ./restart.sh', env)).toMatchObject({ code: 1, stdout: expect.not.stringContaining('Restarting') as string, stderr: 'Gave up waiting until 127.0.0.1:7003 is ready.\n' })
     if (!IS_THOROUGH) expect(await lab.shell('./stop.sh', { REDIS_PASSWORD: 'wrong' })).toMatchObject({ code: 1, stderr: '127.0.0.1:7000 does not accept this password.\n' })
     await lab.follow('Stop', env)
@@ -45,7 +45,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     await lab.follow('Start', env)
     const application = new Application(lab, 'host', () => '127.0.0.1:7000')
     await application.fill()
-    const handOver = (port: number): string => `./wait-ready.sh\n./before-stop.sh 127.0.0.1:${port}\n./cli.sh -p ${port} config set cluster-replica-no-failover no`
+    const handOver = (port: number): string => `./wait-ready.sh\n./pre-stop.sh 127.0.0.1:${port}\n./cli.sh -p ${port} config set cluster-replica-no-failover no`
     await application.expectUndisturbedBy(async () => expectSuccess(await lab.shell([7000, 7003, 7000].map(handOver).join('\n'), env)))
     expect(expectSuccess(await lab.shell('cat log/redis-7003.log'))).toContain('Taking over the master')
   })
@@ -71,7 +71,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     expect([await application.countKeys(), await shell('./cli.sh -p 7001 role')]).toEqual([1000, expect.stringMatching(/^slave\n127.0.0.1\n7004\n/)])
 
     expectSuccess(await slotscope(['export', 'redis-conf', '--out', join(lab.folder, 'second')]))
-    for (const script of ['start.sh', 'create-cluster.sh', 'restart.sh', 'before-stop.sh 127.0.0.1:7000']) {
+    for (const script of ['start.sh', 'create-cluster.sh', 'restart.sh', 'pre-stop.sh 127.0.0.1:7000']) {
       expect(await lab.shell(`second/${script}`, env), 'a second export leaves these nodes alone').toMatchObject({ code: 1, stderr: expect.stringMatching(/^Another server has 127.0.0.1:7000/) as string })
     }
   })

@@ -1,14 +1,14 @@
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
-import { beforeStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
+import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
 import { BEFORE_START_PURPOSE, forgetPrimaryAddress, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
 
 /** A StatefulSet replaces a replica that is gone, so its primary waits for it. */
 const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
-/** The longest run of before-stop.sh with a replica that can take over, and time to save. */
+/** The longest run of pre-stop.sh with a replica that can take over, and time to save. */
 export const GRACE_SECONDS = 180
 
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
@@ -18,7 +18,7 @@ export function podScripts(deployment: Deployment): DeployFile[] {
     beforeStartScript(deployment),
     JOIN,
     probeScript(),
-    beforeStopScript(STOP_TIMES),
+    preStopScript(STOP_TIMES),
     cliScript('127.0.0.1', PORTS.client),
     podsScript(deployment),
     commonScript(deployment, TLS_FOLDER),

@@ -67,7 +67,7 @@ function serverContainer(deployment: Deployment, { memory }: Sized): unknown {
     resources: { requests: { cpu: '250m', memory }, limits: { cpu: '2', memory } },
     readinessProbe: { ...exec('probe.sh', 'ready', String(PORTS.client)), periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 2 },
     livenessProbe: { ...exec('probe.sh', 'live', String(PORTS.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
-    lifecycle: { preStop: exec('before-stop.sh', `127.0.0.1:${PORTS.client}`) },
+    lifecycle: { preStop: exec('pre-stop.sh', `127.0.0.1:${PORTS.client}`) },
     securityContext: CONTAINER_SECURITY,
     volumeMounts: [{ name: 'conf', mountPath: CONF_FOLDER, readOnly: true }, { name: 'data', mountPath: '/data' }, ...tlsMounts(deployment)],
   }
