@@ -6,24 +6,24 @@ import { fieldMap } from '../explorer/key-spec.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../explorer/node-connection.ts'
 import type { OperationPlan } from '../trib/plan/operation-plan.ts'
 import { type Blueprint, DEFAULT_SETTINGS, DEFAULT_VERSION, DeployRefusal, plannedBlueprint } from './blueprint.ts'
+import { carrySettings, SETTING_NAMES } from './carried-settings.ts'
 import { warnIf } from './warnings.ts'
 
 const ASK_TIMEOUT_MS = 10_000
-/** What decides how a cluster behaves, and not where it runs. */
-const CARRIED = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'cluster-databases', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']
-const ASKED = [...CARRIED, 'port', 'tls-port', 'tls-auth-clients']
-/** A server's words go into files that others run. These can't be more than one value. */
-const PLAIN_VALUE = /^[\w $-]{0,200}$/
+const ASKED = [...SETTING_NAMES, 'port', 'tls-port', 'tls-auth-clients']
+/** These are compiled into the server. */
+const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 
 /** The shape and settings of a running cluster, as one of its nodes has them. @throws ConnectFailure, DeployRefusal */
 export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   try {
-    const [nodes, server, memory, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['INFO', 'server'], ['INFO', 'memory'], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
+    const [nodes, server, memory, modules, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['INFO', 'server'], ['INFO', 'memory'], ['INFO', 'modules'], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
     if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
     const info = parseInfoFields(`${replyBytes(server) ?? ''}\n${replyBytes(memory) ?? ''}`)
-    const settings = CARRIED.flatMap((name) => settingLine(name, config.get(name)))
+    const { lines: settings, left } = carrySettings(config)
+    const moduleNames = modulesOf(replyBytes(modules) ?? '')
     const hasTls = options.path?.speaksTls === true || Number(config.get('tls-port')) > 0
     const program = programOf(info)
     return {
@@ -34,7 +34,13 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
       needsPassword: (options.credentials?.password ?? '') !== '',
       tls: hasTls ? { authClients: /^(no|optional)$/.exec(config.get('tls-auth-clients') ?? '')?.[0] ?? 'yes' } : undefined,
       usedBytes: Number(/^\d{1,15}$/.exec(info.get('used_memory') ?? '')?.[0] ?? 0),
-      warnings: [...program.warnings, ...warnIf(settings.length === 0, 'settings-unread'), ...warnIf(Number(config.get('tls-port')) > 0 && Number(config.get('port')) > 0, 'tls-only')],
+      warnings: [
+        ...program.warnings,
+        ...warnIf(settings.length === 0, 'settings-unread'),
+        ...warnIf(left.length > 0, 'settings-left', left.join(', ')),
+        ...warnIf(moduleNames.length > 0, 'modules', moduleNames.join(', ')),
+        ...warnIf(Number(config.get('tls-port')) > 0 && Number(config.get('port')) > 0, 'tls-only'),
+      ],
     }
   } finally {
     connection.close()
@@ -72,11 +78,6 @@ function programOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' 
   return { server, version: isEarlyPatch || isBefore('6.2.0') ? DEFAULT_VERSION : version, warnings: warnIf(isBefore('6.2.0'), 'old-server', version) }
 }
 
-function settingLine(name: string, value: string | undefined): string[] {
-  if (value === undefined || !PLAIN_VALUE.test(value)) return []
-  // Only Valkey 9 knows this one, so its default would tie the export to that server.
-  if (name === 'cluster-databases' && value === '1') return []
-  // Before 7.0 each line of `save` takes one pair.
-  if (name === 'save' && value !== '') return (value.match(/\d+ \d+/g) ?? []).map((pair) => `save ${pair}`)
-  return [`${name} ${/^[\w-]+$/.test(value) ? value : `"${value}"`}`]
+function modulesOf(info: string): string[] {
+  return [...info.matchAll(/^module:name=([\w.-]{1,60}),/gm)].map(([, name]) => name!).filter((name) => !BUILT_IN_MODULES.has(name))
 }

@@ -6,6 +6,8 @@ const TEXTS: Readonly<Record<ExportWarningCode, (detail: string) => string>> = {
   'no-password': () => 'There is no password. Whoever reaches a node can read and change everything.',
   'tls-only': () => 'The source also takes connections without TLS. The export takes only TLS.',
   'settings-unread': () => 'The source does not allow CONFIG GET, so the export has default settings.',
+  'settings-left': (names) => `The source has changed these settings, and the export keeps their defaults: ${names}.`,
+  'modules': (names) => `The source has these modules: ${names}. The export has no loadmodule lines, so it has only those that its image loads.`,
   'old-server': (version) => `The scripts need Redis 6.2 or newer. The source has ${version}, so the export does not keep its version.`,
   'maxmemory-added': (size) => `No maxmemory was set. The export sets ${size}, half of a pod's memory; beyond that, maxmemory-policy applies.`,
   'no-replica': () => 'A shard without a replica is down while its primary restarts.',

@@ -23,7 +23,7 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
   let cluster: TribCluster
 
   beforeAll(async () => {
-    cluster = await TribCluster.start('redis-server', { primaries: 3, replicas: 1, spare: 3, extra: ['--maxmemory-policy', 'allkeys-lru'] })
+    cluster = await TribCluster.start('redis-server', { primaries: 3, replicas: 1, spare: 3, extra: ['--maxmemory-policy', 'allkeys-lru', '--timeout', '900', '--hash-max-ziplist-entries', '77', '--client-output-buffer-limit', 'pubsub 1000000 0 0', '--replica-priority', '7'] })
     expect((await cluster.trib('reshard', '--from', cluster.ids[0]!, '--to', cluster.ids[2]!, '--slots', '100', '--yes', cluster.address(0))).code).toBe(0)
   })
   afterAll(async () => {
@@ -50,6 +50,7 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
     expect(await cli('--cluster', 'check', `127.0.0.1:${port}`)).toMatch(/All nodes agree[^]*All 16384 slots covered/)
     expect(shapeOf(await cli('cluster', 'nodes'))).toEqual(shapeOf(await cluster.nodes[0]!.text('cluster', 'nodes')))
     expect([await cli('set', 'a', 'kept'), await cli('config', 'get', 'maxmemory-policy')]).toEqual(['OK\n', 'maxmemory-policy\nallkeys-lru\n'])
+    for (const name of ['timeout', 'hash-max-listpack-entries', 'client-output-buffer-limit']) expect(await cli('config', 'get', name)).toBe((await run('redis-cli', ['-p', cluster.address(1).split(':')[1]!, 'config', 'get', name])).stdout)
     expect([readdirSync(join(folder, 'data')).length, readdirSync(join(folder, 'log')).length]).toEqual([6, 6])
 
     // A second run must not give a slot back to its first owner.
@@ -97,7 +98,7 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
 
   it('says where it differs from the source, and which option has no effect', async () => {
     const { code, stderr } = await slotscope(['export', 'kubernetes', cluster.address(0), '--announce', '10.0.0.1', '--out', join(parent, 'warned')])
-    expect([code, stderr.split('\n')]).toEqual([0, ['Warning: --announce has no effect on the format kubernetes.', expect.stringMatching(/^Warning: The source has no append-only file/), expect.stringMatching(/^Warning: No maxmemory was set/), '']])
+    expect([code, stderr.split('\n')]).toEqual([0, ['Warning: --announce has no effect on the format kubernetes.', expect.stringMatching(/^Warning: The source has no append-only file/), expect.stringMatching(/^Warning: The source has changed these settings.*replica-priority/), expect.stringMatching(/^Warning: No maxmemory was set/), '']])
     expect(readFileSync(join(parent, 'warned/redis-cluster.yaml'), 'utf8')).toMatch(/appendonly yes[^]*image: redis:\d+\.\d+\.\d+\n/)
   })
 

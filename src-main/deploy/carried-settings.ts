@@ -1,0 +1,50 @@
+import type { Directive } from '../engine/config/directive.ts'
+import { allDirectives } from '../engine/config/directives.ts'
+
+/** Written even where they have their defaults, because those who deploy look for them. */
+const ALWAYS = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']
+/** Addresses, files, logins, logs and the start of syncs are the export's own. */
+const OWN = /^tls-|port$|announce-(ip|hostname)$|^bind|^unixsocket|file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync|^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|acl-pubsub-default|rdb-del-sync-files)$/
+/** These suit one node, machine or build, or would keep the export's scripts from failing over. */
+const LEFT = /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/
+/** A server's words go into files that others run. These can't be more than one line. */
+const PLAIN_VALUE = /^[\w .%$-]{0,200}$/
+/** Before 7.0, each line of these takes one group of words. */
+const GROUPS: Readonly<Record<string, RegExp>> = { 'save': /\d+ \d+/g, 'client-output-buffer-limit': /[a-z]+ \d+ \d+ \d+/g }
+
+type Setting = Pick<Directive, 'name' | 'alias' | 'defaultValue' | 'multi'>
+
+const SETTINGS: readonly Setting[] = [
+  ...ALWAYS.map((name) => allDirectives.find((directive) => directive.name === name)!),
+  { name: 'cluster-databases', defaultValue: '1' },
+  ...allDirectives.filter(({ name, sensitive, hidden }) => !ALWAYS.includes(name) && !OWN.test(name) && !sensitive && !hidden),
+]
+
+/** What to ask the source for. Redis 6.2 knows some settings only by their older names. */
+export const SETTING_NAMES: readonly string[] = SETTINGS.flatMap(namesOf)
+
+/** The lines that give an export the source's settings, and the names of those that it does not get. */
+export function carrySettings(values: ReadonlyMap<string, string | undefined>): { lines: string[]; left: string[] } {
+  const lines: string[] = []
+  const left: string[] = []
+  for (const setting of SETTINGS) {
+    const name = namesOf(setting).find((each) => values.get(each) !== undefined)
+    if (name === undefined) continue
+    const value = values.get(name)!
+    if (value === setting.defaultValue && !ALWAYS.includes(setting.name)) continue
+    if (LEFT.test(setting.name) || !PLAIN_VALUE.test(value)) left.push(name)
+    else lines.push(...wordsOf(setting, value).map((words) => `${name} ${words}`))
+  }
+  return { lines, left }
+}
+
+function namesOf({ name, alias }: Setting): string[] {
+  return alias === undefined ? [name] : [name, alias]
+}
+
+function wordsOf({ name, multi }: Setting, value: string): string[] {
+  if (value === '') return ['""']
+  const group = GROUPS[name]
+  if (group !== undefined) return value.match(group) ?? []
+  return [multi || /^[\w-]+$/.test(value) ? value : `"${value}"`]
+}
