@@ -68,6 +68,7 @@ function withPersistence(settings: readonly string[], isPersistent: boolean): re
 
 function replicationSettings(isSpread: boolean): string[] {
   return [
+    '# start-node.sh holds full syncs back until the node has its place, which works only for diskless ones.', 'repl-diskless-sync yes',
     '# Nodes restart one at a time, so there is no second replica to wait for.', 'repl-diskless-sync-delay 0',
     ...(isSpread ? ['# A replica that moved to another shard could share a machine with its new primary.', 'cluster-allow-replica-migration no'] : []),
   ]

@@ -96,6 +96,14 @@ describe('pods', () => {
     expect(textOf('kubernetes', PLANNED, layout)).toContain(`kind: ConfigMap\nmetadata:\n  name: ${String(configMapOf(layout))}\n`)
   })
 
+  it('of different shards share no port, and the service and the network policy reach them all', () => {
+    const documents = parseAllDocuments(exported('kubernetes')[0]!.text).map((document) => document.toJS())
+    const specsOf = (kind: string) => documents.filter((document) => document.kind === kind).map(({ spec }) => spec)
+    expect(specsOf('StatefulSet').map(({ template }) => template.spec.containers[0].ports)).toEqual([0, 1, 2].map((shard) => [{ name: 'client', containerPort: 6379 + shard }, { name: 'bus', containerPort: 16379 + shard }]))
+    expect(specsOf('Service')[1].ports).toEqual([{ name: 'client', port: 6379, targetPort: 'client' }])
+    expect(specsOf('NetworkPolicy')[0].ingress).toMatchObject([16379, 6379].map((first) => ({ ports: [0, 1, 2].map((shard) => ({ port: first + shard })) })))
+  })
+
   it('run the server of their image', () => {
     expect(setOf(PLANNED, { image: 'example.com/redis/valkey:9.0.3' }).spec!.template.spec!.containers[0]!.args?.[0]).toBe('valkey-server')
   })

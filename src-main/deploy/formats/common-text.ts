@@ -15,6 +15,11 @@ export function portLines({ tls }: Deployment, port: number): string[] {
   return tls === undefined ? [`port ${port}`] : ['port 0', `tls-port ${port}`]
 }
 
+/** Lines of redis.conf as words of a command line. */
+export function asOptions(lines: readonly string[]): string[] {
+  return lines.flatMap((line) => `--${line}`.split(' '))
+}
+
 /** Protected mode refuses other machines only while there is no password, so it goes only where the user wants none. */
 export function protectedModeLine({ needsPassword }: Deployment): string {
   return `protected-mode ${needsPassword ? 'yes' : 'no'}`

@@ -6,7 +6,7 @@ import type { PlannedNode } from '../placement.ts'
 import { cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../scripts/node-scripts.ts'
 import { restartScript } from '../scripts/restart-script.ts'
 import { secretNames } from '../scripts/secrets-script.ts'
-import { confText, IMAGE_UID, portLines, protectedModeLine, yamlText } from './common-text.ts'
+import { asOptions, confText, IMAGE_UID, portLines, protectedModeLine, yamlText } from './common-text.ts'
 import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
 
 const SUBNETS = { primaries: '172.30.0', replicas: '172.31.0' } as const
@@ -86,7 +86,7 @@ function nodeService(deployment: Deployment, node: PlannedNode, host: string, la
   return {
     restart: 'unless-stopped',
     entrypoint: ['sh', `${SCRIPTS}/start-node.sh`],
-    command: [`${deployment.server}-server`, CONF, ...lines.flatMap((line) => `--${line}`.split(' '))],
+    command: [`${deployment.server}-server`, CONF, ...asOptions(lines)],
     // Docker would kill a node that is still saving after 10 seconds.
     stop_grace_period: '2m',
     ports: [port, busPort].map((each) => `${host}:${each}:${each}`),

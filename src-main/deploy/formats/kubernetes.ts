@@ -3,9 +3,9 @@ import type { Deployment } from '../deployment.ts'
 import type { ExportedFile } from '../export-data.ts'
 import { secretsScripts } from '../scripts/secrets-script.ts'
 import { warnIf } from '../warnings.ts'
-import { confText, portLines, protectedModeLine, yamlText } from './common-text.ts'
+import { confText, protectedModeLine, yamlText } from './common-text.ts'
 import { kubernetesManual } from './kubernetes/manual.ts'
-import { namesOf, PORTS, TLS_FOLDER } from './kubernetes/names.ts'
+import { namesOf, PORTS, portsOf, TLS_FOLDER } from './kubernetes/names.ts'
 import { podScripts } from './kubernetes/pod-scripts.ts'
 import { sizesOf } from './kubernetes/sizes.ts'
 import { statefulSet } from './kubernetes/stateful-set.ts'
@@ -19,16 +19,16 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   const deployment = { ...planned, settings: sized.settings, warnings }
   const { nodesService, clientService, labels } = namesOf(deployment)
   const data = {
-    'redis.conf': confText(deployment, [...portLines(deployment, PORTS.client), protectedModeLine(deployment), 'dir /data'], TLS_FOLDER),
+    'redis.conf': confText(deployment, ['# Ports are in the StatefulSets. Each shard has its own, so that no replica copies a pod of another shard that has got its primary\'s address.', protectedModeLine(deployment), 'dir /data'], TLS_FOLDER),
     ...Object.fromEntries(podScripts(deployment).map(({ path, text }) => [path, text])),
   }
   // A running pod sees each change of its ConfigMap, and scripts for another server or for TLS would fail its probes. So other contents get another name.
   const configMap = `${name}-conf-${createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 10)}`
-  const client = { name: 'client', port: PORTS.client }
+  const client = { name: 'client', port: PORTS.client, targetPort: 'client' }
   const documents = [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: configMap, labels }, data },
     // Pods must find each other before any of them can be ready.
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: nodesService, labels }, spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: [client, { name: 'bus', port: PORTS.bus }] } },
+    { apiVersion: 'v1', kind: 'Service', metadata: { name: nodesService, labels }, spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: [client, { name: 'bus', port: PORTS.bus, targetPort: 'bus' }] } },
     { apiVersion: 'v1', kind: 'Service', metadata: { name: clientService, labels }, spec: { selector: labels, ports: [client] } },
     { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: nodesService, labels }, spec: { maxUnavailable: 1, selector: { matchLabels: labels } } },
     networkPolicy(deployment),
@@ -44,9 +44,11 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
 /** The bus has no password, so only the cluster's own pods may reach it. */
 function networkPolicy(deployment: Deployment): unknown {
   const { nodesService, clientService, labels } = namesOf(deployment)
+  // Not every network plugin knows named ports or ranges.
+  const ports = deployment.shards.map((_, shard) => portsOf(shard))
   const ingress = [
-    { from: [{ podSelector: { matchLabels: labels } }], ports: [{ port: PORTS.bus }] },
-    { from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [clientService]: 'true' } } }], ports: [{ port: PORTS.client }] },
+    { from: [{ podSelector: { matchLabels: labels } }], ports: ports.map(({ bus }) => ({ port: bus })) },
+    { from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [clientService]: 'true' } } }], ports: ports.map(({ client }) => ({ port: client })) },
     ...(deployment.layout.withMetrics === true ? [{ from: [{ namespaceSelector: {} }], ports: [{ port: PORTS.metrics }] }] : []),
   ]
   return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: nodesService, labels }, spec: { podSelector: { matchLabels: labels }, policyTypes: ['Ingress'], ingress } }

@@ -4,7 +4,7 @@ import type { ExportedFile } from '../export-data.ts'
 import type { AddressOf, PlannedNode } from '../placement.ts'
 import { createScript, waitReadyScript } from '../scripts/create-script.ts'
 import { preStopScript, failBackScript } from '../scripts/node-scripts.ts'
-import { beforeStartScript } from '../scripts/recovery-scripts.ts'
+import { allowSyncsScript, beforeStartScript } from '../scripts/recovery-scripts.ts'
 import { commonScript } from '../scripts/script.ts'
 import { secretNames, secretsScripts } from '../scripts/secrets-script.ts'
 import { type Part, readme } from './readme.ts'
@@ -71,5 +71,5 @@ export function inFolder(folder: string, files: readonly DeployFile[]): DeployFi
 export function machineScripts(deployment: Deployment, secrets: string, addressOf: AddressOf): DeployFile[] {
   const primaries = deployment.nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
   const failBack = deployment.hosts.length > 1 ? [failBackScript(primaries.map(addressOf))] : []
-  return [...failBack, createScript(deployment.nodes, addressOf), waitReadyScript(deployment.nodes, addressOf), beforeStartScript(deployment, addressOf), preStopScript({ replicaSeconds: 3, drainSeconds: 2 }), commonScript(deployment, secrets)]
+  return [...failBack, createScript(deployment.nodes, addressOf), waitReadyScript(deployment.nodes, addressOf), beforeStartScript(deployment, addressOf), allowSyncsScript(), preStopScript({ replicaSeconds: 3, drainSeconds: 2 }), commonScript(deployment, secrets)]
 }

@@ -1,4 +1,5 @@
 import type { DeployFile } from '../deploy-data.ts'
+import { HELD_SYNC_SECONDS } from './recovery-scripts.ts'
 import { clusterScript } from './script.ts'
 
 /** The official images' entrypoint loads the modules that come with Redis 8. */
@@ -9,6 +10,8 @@ export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules tha
 /** @param first lines that run just before the server */
 export function startNodeScript(first = ''): DeployFile {
   return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`sh "$HERE/before-start.sh" "$@"
+SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null 2>&1 &
+set -- "$@" --repl-diskless-sync-delay ${HELD_SYNC_SECONDS}
 ${first}[ -n "$REDIS_PASSWORD" ] || exec "$@"
 
 # Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines.
@@ -20,8 +23,9 @@ END
 `)
 }
 
-export function cliScript(host: string, port: number): DeployFile {
-  return clusterScript('cli.sh', 'cli.sh [COMMAND...]: the command-line client, logged in.', `TIMEOUT=\ncli -c -h ${host} -p ${port} "$@"\n`)
+/** @param first lines that run before the client */
+export function cliScript(host: string, port: number | string, first = ''): DeployFile {
+  return clusterScript('cli.sh', 'cli.sh [COMMAND...]: the command-line client, logged in.', `${first}TIMEOUT=\ncli -c -h ${host} -p ${port} "$@"\n`)
 }
 
 export function probeScript(): DeployFile {

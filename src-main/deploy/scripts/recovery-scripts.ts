@@ -4,9 +4,49 @@ import type { AddressOf } from '../placement.ts'
 import { clusterScript } from './script.ts'
 
 /*
- * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So a replica starts without that address,
- * and a node without keys does not start while a running replica still has it.
+ * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So no node sends a copy until it has its place
+ * in the cluster. A replica also starts without that address, and a node without keys first lets a running replica take over.
  */
+
+/** The largest value of repl-diskless-sync-delay. Unlike an ACL rule, a delay needs no user in the configuration, which would rule out an aclfile. */
+export const HELD_SYNC_SECONDS = 2_147_483_647
+
+export function allowSyncsScript(): DeployFile {
+  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.', `self=$(own_address "$@")
+
+has_place() {
+  if is_replica "$self"; then [ "$(field "$self" master_link_status info replication)" = up ]; return; fi
+  serves_slots "$self" || ask "$self" cluster nodes | awk '$3 ~ /myself/ { id = $1 } { followed[$4] } END { exit !(id != "" && id in followed) }'
+}
+
+allow() {
+  delay=$(ask "$self" config get repl-diskless-sync-delay | sed -n 2p)
+  [ -n "$delay" ] || return 1
+  [ "$delay" = ${HELD_SYNC_SECONDS} ] || return 0
+  # CONFIG REWRITE may have saved the long delay.
+  usual=$(setting repl-diskless-sync-delay "$1" "$2" | grep -vx ${HELD_SYNC_SECONDS}) || :
+  [ "$(ask "$self" config set repl-diskless-sync-delay "\${usual:-0}")" = OK ]
+}
+
+rounds=0
+until has_place && allow "$@"; do
+  # SERVER_PID ends early if the server runs as a daemon.
+  kill -0 "$SERVER_PID" 2>/dev/null || within 30 is_live "$self" || exit 0
+  rounds=$((rounds + 1))
+  if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
+done
+`)
+}
+
+/** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
+export const REFUSE_WITHOUT_KEYS = `# With its id and its slots, this node would be followed although it is empty.
+if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
+  folder=\${STATE%/*} aof=$(setting appendfilename "$@")
+  is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
+  is_there "$folder"/*/*.manifest "$folder/\${aof:-appendonly.aof}" ||
+    fail "The primary in $folder has no append-only file. It would start empty, and its replicas would copy that. Restore the file, or remove $STATE to let a replica take over."
+fi
+`
 
 export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
 
@@ -61,15 +101,14 @@ replace_lost_primary() (
 export function beforeStartScript(deployment: Deployment, addressOf: AddressOf): DeployFile {
   const shards = Map.groupBy(deployment.nodes, ({ index, primaryIndex }) => primaryIndex ?? index)
   const shardLines = [...shards.values()].map((nodes) => nodes.map((node) => `${addressOf(node)} `).join(''))
-  return clusterScript('before-start.sh', `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`, String.raw`SETTINGS=$(cat "$2"; shift 2; printf '\n%s %s' "$@" | sed 's/^--//')
-setting() { printf '%s\n' "$SETTINGS" | awk -v name="$1" '$1 == name { value = $2 } END { print value }' | tr -d '"\r'; }
-HOST=$(setting cluster-announce-ip)
-PORT=$(setting ${deployment.tls === undefined ? 'port' : 'tls-port'})
-STATE=$(setting dir)/nodes.conf
+  return clusterScript('before-start.sh', `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`, `SELF=$(own_address "$@")
+HOST=\${SELF%:*} PORT=\${SELF##*:}
+STATE=$(setting dir "$@")/nodes.conf
 
 # The server will say that its port is taken.
 ! is_live "$HOST:$PORT" || exit 0
 
+${REFUSE_WITHOUT_KEYS}
 ${forgetPrimaryAddress(deployment, deployment.server === 'valkey')}
 ${BEST_OF}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')

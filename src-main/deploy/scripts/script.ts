@@ -27,6 +27,14 @@ unset REDISCLI_AUTH VALKEYCLI_AUTH
 TIMEOUT=
 ! command -v timeout >/dev/null || TIMEOUT='timeout 5'
 cli() { $TIMEOUT ${server}-cli${tlsOptions} "$@"; }
+
+# setting NAME SERVER CONF [OPTION VALUE...]: the value that the server gets from this command line.
+setting() (
+  name=$1 conf=$3; shift 3
+  { cat "$conf"; printf '\n%s %s' "$@" | sed 's/^--//'; } | awk -v name="$name" '$1 == name { value = $2 } END { print value }' | tr -d '"\r'
+)
+own_address() { echo "$(setting cluster-announce-ip "$@"):$(setting ${tls === undefined ? 'port' : 'tls-port'} "$@")"; }
+
 ${FUNCTIONS}`
   return { path: 'common.sh', text }
 }
@@ -53,7 +61,7 @@ serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found =
 is_ready() (
   state=$(ask "$1" cluster info; ask "$1" info replication)
   has "$state" cluster_state:ok && has "$state" cluster_slots_assigned:16384 || exit 1
-  if has "$state" role:slave; then has "$state" master_link_status:up; else has "$state" 'connected_slaves:[1-9].*' || serves_slots "$1"; fi
+  if has "$state" role:slave; then has "$state" master_link_status:up; else has "$state" 'slave[0-9]*:.*state=online.*' || serves_slots "$1"; fi
 )
 
 # add_slots NODE FIRST-LAST...

@@ -27,7 +27,7 @@ class Release {
     this.#namespace = namespace.replace('.', '-')
     this.lab = new ExportLab(kind)
     this.kubelet = new PaperKubelet(plane, this.lab, this.#namespace, isValkey(kind) ? 'busybox' : 'debian')
-    this.application = new Application(this.lab, 'host', () => `${this.kubelet.pods.find(({ isReady }) => isReady)!.address}:6379`, { SERVER_NAME: 'shop-client' })
+    this.application = new Application(this.lab, 'host', () => this.kubelet.pods.find(({ isReady }) => isReady)!.clientAddress, { SERVER_NAME: 'shop-client' })
   }
 
   async start(hasTls: boolean, ...args: string[]): Promise<void> {
@@ -125,6 +125,20 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       pods.forEach(({ object }, at) => kubelet.nextAddresses.set(object.metadata.name, pods[(at + 2) % 6]!.address))
       await kubelet.lose(pods)
       await release.untilReady()
+      expect(await application.countKeys()).toBe(1000)
+      await release.untilCopied()
+    })
+
+    it('keeps the keys of a running replica when a pod of another shard gets the address of its primary', SLOW, async () => {
+      release.showLogsOnFailure()
+      const { kubelet, application } = release
+      const [first, second] = [await release.primaryOf(0), await release.primaryOf(1)]
+      kubelet.nextAddresses.set(second.object.metadata.name, first.address)
+      const replica = kubelet.pods.find((pod) => pod !== first && pod.object.metadata.name.startsWith('shop-shard-0'))!
+      const logLength = replica.log.length
+      await kubelet.lose([first, second])
+      await release.untilReady()
+      expect(replica.log.slice(logLength)).not.toMatch(new RegExp(`Connecting to \\w+ ${first.address}:(?:(?!Connecting to)[^])*Flushing old data`))
       expect(await application.countKeys()).toBe(1000)
       await release.untilCopied()
     })

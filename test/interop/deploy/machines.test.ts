@@ -76,6 +76,27 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     }
   })
 
+  it.each(KINDS.conf)('keeps the keys of a replica that does not answer while its primary comes back empty, on %s', SLOW, async (kind) => {
+    const lab = new ExportLab(kind)
+    onTestFinished(() => lab.close())
+    const env = { REDIS_PASSWORD: PASSWORD }
+    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
+    await lab.follow('Start', env)
+    const application = new Application(lab, 'host', () => '127.0.0.1:7002')
+    await application.fill()
+    const shell = async (commands: string): Promise<string> => expectSuccess(await lab.shell(commands, env))
+    const size = await shell('./cli.sh -p 7000 dbsize')
+    await until('the replica has the keys', async () => (await shell('./cli.sh -p 7003 dbsize')) === size)
+    await shell('kill -STOP "$(cat data/7003/redis.pid)"\nkill -9 "$(cat data/7000/redis.pid)"\nmv data/7000/appendonly* .')
+    expect(await lab.shell('./start.sh 7000', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^The primary in data\/7000 has no append-only file/) as string })
+
+    await shell('rm data/7000/nodes.conf\n./start.sh 7000\nkill -CONT "$(cat data/7003/redis.pid)"')
+    await until('the replica has asked the empty node for a copy', async () => /asks for sync/.test(await shell('tail -n 12 log/redis-7000.log')))
+    await lab.follow('Start', env)
+    expect([await application.countKeys(), await shell('./cli.sh -p 7000 role')]).toEqual([1000, expect.stringMatching(/^slave\n127.0.0.1\n7003\n/)])
+    await until('the node sends copies again', async () => (await shell('./cli.sh -p 7000 config get repl-diskless-sync-delay')).endsWith('\n0\n'))
+  })
+
   it.each(KINDS.systemd)('as units on three machines keeps its keys through a rolling restart and the reboot of a machine, on %s', SLOW, async (kind) => {
     const lab = new ExportLab(kind)
     onTestFinished(() => lab.close())

@@ -35,6 +35,10 @@ export class PaperPod {
     void this.#probe(this.#spec.livenessProbe!, (isPassing) => isPassing || this.troubles.push(`${object.metadata.name} is not live`))
   }
 
+  get clientAddress(): string {
+    return `${this.address}:${this.#spec.ports!.find(({ name }) => name === 'client')!.containerPort}`
+  }
+
   get log(): string {
     return this.#main.output()
   }

@@ -22,7 +22,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     ],
     connect: [
       [`kubectl exec -it ${names.statefulSet(0)}-0 -c server -- sh ${CONF_FOLDER}/cli.sh`],
-      `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The NetworkPolicy admits this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
+      `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The NetworkPolicy admits this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
     ],
     change: [
       `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops.`,

@@ -1,6 +1,6 @@
 import type { Deployment } from '../../deployment.ts'
 
-/** Each pod has an address of its own, so all take the usual ports. */
+/** Of the services and the first shard. */
 export const PORTS = { client: 6379, bus: 16379, metrics: 9121 } as const
 export const CONF_FOLDER = '/etc/cluster'
 export const TLS_FOLDER = '/etc/cluster-tls'
@@ -26,4 +26,9 @@ export function namesOf({ layout: { name } }: Deployment): Names {
     statefulSet: (shard) => `${name}-shard-${shard}`,
     labels: { [INSTANCE_LABEL]: name, 'app.kubernetes.io/component': 'cluster-node' },
   }
+}
+
+/** A replica copies whatever answers at its primary's address, and any pod may get that address next. So each shard has its own ports. */
+export function portsOf(shard: number): { readonly client: number; readonly bus: number } {
+  return { client: PORTS.client + shard, bus: PORTS.bus + shard }
 }

@@ -2,7 +2,7 @@ import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
-import { BEFORE_START_PURPOSE, forgetPrimaryAddress, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
+import { allowSyncsScript, BEFORE_START_PURPOSE, forgetPrimaryAddress, REFUSE_WITHOUT_KEYS, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
 
@@ -16,10 +16,11 @@ export function podScripts(deployment: Deployment): DeployFile[] {
   return [
     startNodeScript(`sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
     beforeStartScript(deployment),
+    allowSyncsScript(),
     JOIN,
     probeScript(),
     preStopScript(STOP_TIMES),
-    cliScript('127.0.0.1', PORTS.client),
+    cliScript('127.0.0.1', '"${SELF##*:}"', '. "$HERE/pods.sh"\n'),
     podsScript(deployment),
     commonScript(deployment, TLS_FOLDER),
   ]
@@ -30,14 +31,17 @@ function podsScript(deployment: Deployment): DeployFile {
   const text = `# The StatefulSet of each shard, its number of pods, and the slots that it gets when the cluster is created.
 SHARDS='${deployment.shards.map((shard, index) => `${statefulSet(index)} ${shard.replicaCount + 1} ${rangeWords(shard)}`).join('\n')}'
 SHARD=\${POD_NAME%-*}
-SELF=127.0.0.1:${PORTS.client}
+
+# port_of POD
+port_of() (shard=\${1%-*}; echo $((${PORTS.client} + \${shard##*-})))
+SELF=127.0.0.1:$(port_of "$POD_NAME")
 
 # other_pods [SHARD]
 other_pods() { echo "$SHARDS" | awk -v only="\${1:-}" -v self="$POD_NAME" 'only == "" || $1 == only { for (n = 0; n < $2; n++) if ($1 "-" n != self) print $1 "-" n }'; }
 
 # The address of a pod that answers. DNS may still give an address that another pod has by now, so the node must state the pod's name.
 node_of() (
-  node=$(getent hosts "$1.${nodesService}" | awk '{ print $1 ":${PORTS.client}"; exit }')
+  node=$(getent hosts "$1.${nodesService}" | awk -v port="$(port_of "$1")" '{ print $1 ":" port; exit }')
   [ -n "$node" ] && ask "$node" config get syslog-ident | grep -qxF "$1.$POD_NAMESPACE" && echo "$node"
 )
 `
@@ -48,6 +52,7 @@ function beforeStartScript(deployment: Deployment): DeployFile {
   return clusterScript('before-start.sh', BEFORE_START_PURPOSE, `. "$HERE/pods.sh"
 STATE=/data/nodes.conf
 
+${REFUSE_WITHOUT_KEYS}
 ${forgetPrimaryAddress(deployment)}
 # This pod has no keys. A replica that waits for its primary would copy that, so it must take over first.
 is_orphan() (

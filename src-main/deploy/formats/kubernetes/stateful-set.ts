@@ -1,6 +1,6 @@
 import type { Deployment } from '../../deployment.ts'
-import { IMAGE_UID } from '../common-text.ts'
-import { CONF_FOLDER, namesOf, PORTS, TLS_FOLDER } from './names.ts'
+import { asOptions, IMAGE_UID, portLines } from '../common-text.ts'
+import { CONF_FOLDER, namesOf, PORTS, portsOf, TLS_FOLDER } from './names.ts'
 import { GRACE_SECONDS } from './pod-scripts.ts'
 import type { Sized } from './sizes.ts'
 
@@ -30,7 +30,7 @@ export function statefulSet(deployment: Deployment, shard: number, sized: Sized,
     affinity: { podAntiAffinity: antiAffinity(labels, layout.mayShareHosts === true) },
     // Pods with the same number are primaries at the same time, and no host should have most of those.
     topologySpreadConstraints: [{ maxSkew: 1, topologyKey: HOST_KEY, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: names.labels }, matchLabelKeys: ['apps.kubernetes.io/pod-index'] }],
-    containers: [serverContainer(deployment, sized), ...(layout.withMetrics === true ? [metricsContainer(deployment)] : [])],
+    containers: [serverContainer(deployment, shard, sized), ...(layout.withMetrics === true ? [metricsContainer(deployment, shard)] : [])],
     volumes: [{ name: 'conf', configMap: { name: configMap } }, ...(tls === undefined ? [] : [{ name: 'tls', secret: { secretName: names.tlsSecret, defaultMode: 0o440 } }])],
   }
   return {
@@ -54,29 +54,31 @@ function antiAffinity(shardLabels: Readonly<Record<string, string>>, mayShareHos
   return { ...(mayShareHosts ? {} : { requiredDuringSchedulingIgnoredDuringExecution: [apart(HOST_KEY)] }), preferredDuringSchedulingIgnoredDuringExecution: preferred }
 }
 
-function serverContainer(deployment: Deployment, { memory }: Sized): unknown {
+function serverContainer(deployment: Deployment, shard: number, { memory }: Sized): unknown {
+  const ports = portsOf(shard)
   const exec = (script: string, ...args: string[]): object => ({ exec: { command: ['sh', `${CONF_FOLDER}/${script}`, ...args] } })
   const fields = { POD_IP: 'status.podIP', POD_NAME: 'metadata.name', POD_NAMESPACE: 'metadata.namespace' }
   return {
     name: 'server',
     image: deployment.image,
     command: ['sh', `${CONF_FOLDER}/start-node.sh`],
-    args: [`${deployment.server}-server`, `${CONF_FOLDER}/redis.conf`, '--cluster-announce-ip', '$(POD_IP)', '--syslog-ident', '$(POD_NAME).$(POD_NAMESPACE)'],
+    args: [`${deployment.server}-server`, `${CONF_FOLDER}/redis.conf`, ...asOptions(portLines(deployment, ports.client)), '--cluster-announce-ip', '$(POD_IP)', '--syslog-ident', '$(POD_NAME).$(POD_NAMESPACE)'],
     env: [...Object.entries(fields).map(([name, fieldPath]) => ({ name, valueFrom: { fieldRef: { fieldPath } } })), passwordVariable(deployment)],
-    ports: [{ name: 'client', containerPort: PORTS.client }, { name: 'bus', containerPort: PORTS.bus }],
+    ports: [{ name: 'client', containerPort: ports.client }, { name: 'bus', containerPort: ports.bus }],
     resources: { requests: { cpu: '250m', memory }, limits: { cpu: '2', memory } },
-    readinessProbe: { ...exec('probe.sh', 'ready', String(PORTS.client)), periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 2 },
-    livenessProbe: { ...exec('probe.sh', 'live', String(PORTS.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
-    lifecycle: { preStop: exec('pre-stop.sh', `127.0.0.1:${PORTS.client}`) },
+    readinessProbe: { ...exec('probe.sh', 'ready', String(ports.client)), periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 2 },
+    livenessProbe: { ...exec('probe.sh', 'live', String(ports.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+    lifecycle: { preStop: exec('pre-stop.sh', `127.0.0.1:${ports.client}`) },
     securityContext: CONTAINER_SECURITY,
     volumeMounts: [{ name: 'conf', mountPath: CONF_FOLDER, readOnly: true }, { name: 'data', mountPath: '/data' }, ...tlsMounts(deployment)],
   }
 }
 
-function metricsContainer(deployment: Deployment): unknown {
+function metricsContainer(deployment: Deployment, shard: number): unknown {
+  const ports = portsOf(shard)
   // It talks to its own pod over loopback, for which the certificate need not be made.
   const tlsValues = { REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true', REDIS_EXPORTER_TLS_CLIENT_CERT_FILE: `${TLS_FOLDER}/tls.crt`, REDIS_EXPORTER_TLS_CLIENT_KEY_FILE: `${TLS_FOLDER}/tls.key` }
-  const values = deployment.tls === undefined ? { REDIS_ADDR: `redis://127.0.0.1:${PORTS.client}` } : { REDIS_ADDR: `rediss://127.0.0.1:${PORTS.client}`, ...tlsValues }
+  const values = deployment.tls === undefined ? { REDIS_ADDR: `redis://127.0.0.1:${ports.client}` } : { REDIS_ADDR: `rediss://127.0.0.1:${ports.client}`, ...tlsValues }
   return {
     name: 'metrics',
     image: EXPORTER_IMAGE,
