@@ -9,13 +9,14 @@ import { composeFiles } from './formats/compose.ts'
 import { kubernetesFiles } from './formats/kubernetes.ts'
 import { redisConfFiles } from './formats/redis-conf.ts'
 import { systemdFiles } from './formats/systemd.ts'
+import { withChecksum } from './review/export-checksum.ts'
 
 export const FORMATS: Readonly<Record<DeployFormat, (deployment: Deployment) => ExportedFile[]>> = { 'compose': composeFiles, 'redis-conf': redisConfFiles, 'systemd': systemdFiles, 'kubernetes': kubernetesFiles }
 export const DEFAULT_LAYOUT: Layout = { name: 'redis-cluster', firstPort: 7000, host: undefined }
 
 /** The files that deploy a cluster. Nothing is written. @throws DeployRefusal */
 export function exportFiles(format: DeployFormat, blueprint: Blueprint, layout: Layout): ExportedFile[] {
-  return FORMATS[format](deploymentOf(format, blueprint, layout))
+  return FORMATS[format](deploymentOf(format, blueprint, layout)).map(withChecksum)
 }
 
 /** Writes the files into a folder. If any of them is there already, nothing is written: it may have been edited. @throws DeployRefusal */
