@@ -70,6 +70,8 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'read-only-data': (path) => `服务器必须写入 ${path}，但它位于只读挂载上。`,
   'same-sentinel-id': () => '这些哨兵的 ID 相同，会把彼此当成自己，因此永远不会故障转移。请删除“sentinel myid”。',
   'too-few-replicas': (counts) => `min-replicas-to-write 大于副本数（${counts}），因此主节点会拒绝所有写入。`,
+  'missing-program': (name) => `镜像中没有 ${name}。请使用该镜像自带服务器的程序，或改用 Valkey 镜像。`,
+  'fails-second-start': () => '服务器只能启动一次。卷中有了首次启动留下的文件后，脚本会在启动服务器之前结束。可能缺少某个变量。',
   'http-probe': (port) => `探针用 HTTP 访问端口 ${port}，而服务器不支持 HTTP，因此永远不会通过。请使用 exec 或 tcpSocket。`,
   'slots-uncovered': (count) => `16384 个槽中有 ${count} 个没有归属。请运行 slotscope trib fix。`,
   'slots-failed': (count) => `${count} 个槽属于已故障的主节点。请重新启动它，或让副本接管。`,
@@ -96,6 +98,9 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'state-not-kept': (path) => `${path} 不在持久卷上，Pod 被替换后会忘记它的集群和键。`,
   'older-replica': () => '这台服务器比它可能要复制的服务器旧，可能无法读取对方的快照。请统一版本。',
   'node-failing': () => '写入这份内容时，这些节点已故障或无法访问。',
+  'keys-not-kept': (path) => `${path} 不在持久卷上，因此容器或 Pod 被替换后键会丢失。`,
+  'removes-data': (path) => `脚本在启动时删除 ${path}，因此服务器可能会丢失它的键或集群信息。`,
+  'old-state': (file) => `这些文件中有旧集群的 ${file}。创建命令会拒绝这样的节点，其中的地址也可能已过时。`,
   'open-slot': (slot) => `槽 ${slot} 正处于迁移中途。如果没有迁移在进行，请运行 slotscope trib fix。`,
   'missing-file': (path) => `${path} 不在这些文件中，因此不知道其中的设置。请打开整个文件夹。`,
   'unset-variable': (name) => `变量 ${name} 在这些文件中没有值。请在启动前设置，例如写在 .env 中。`,
@@ -111,6 +116,8 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'other-deployment': () => '这是启动服务器的另一种方式。请单独检查它。',
   'template': () => '这是模板。请检查由它生成的文件；Helm chart 请检查 helm template 的输出。',
   'operator': (kind) => `这个 ${kind} 的服务器由 Operator 创建，具体方式未知。`,
+  'run-time-step': (step) => `${step} 的结果取决于运行中的系统。`,
+  'edited-export': () => '它与 slotscope export 写出的内容不同。导出的脚本、探针和钩子依据服务器的回复行事，因此不知道它们是否仍然有效。',
   'unread-part': (part) => `没有分析 ${inChinese(part)}。`,
 }
 

@@ -44,6 +44,8 @@ export interface Place {
 export interface StoredPath {
   readonly store: Store
   readonly path: string
+  /** As the server sees it. */
+  readonly seenPath: string
   readonly isPersistent: boolean
 }
 
@@ -93,6 +95,17 @@ export interface RoleCommand {
   readonly slots: readonly number[] | undefined
 }
 
+/** A PING by which a container's script may wait for a server. */
+export interface Ping {
+  readonly by: string
+  readonly place: Place
+  readonly address: string
+  /** undefined if the reply is not looked at, so that any login will do. */
+  readonly login: Login | undefined
+  readonly usesTls: boolean
+  readonly isBeforeOwnServer: boolean
+}
+
 /** Enough for the create script of the largest export, and a few seconds at most. */
 const MOST_STEPS = 400_000
 export const MOST_SERVERS = 5000
@@ -105,6 +118,7 @@ export class Deployment {
   readonly servers: Server[] = []
   readonly creations: Creation[] = []
   readonly roleCommands: RoleCommand[] = []
+  readonly pings: Ping[] = []
   /** Services that are no Redis or Valkey. */
   readonly others = new Set<string>()
   /** Those of them of which only the image's name is known, with that name. */
@@ -115,6 +129,8 @@ export class Deployment {
   readonly opened: OpenedFiles
   /** Whether containers of other deployments may be in its networks. */
   hasOutsiders = false
+  /** Whether the files are an export, edited or not. Its scripts are judged by their checksums. */
+  isExport = false
   /** Whether commands change the servers' settings after their start. */
   hasRolesSetLater = false
   readonly #budget: { steps: number }

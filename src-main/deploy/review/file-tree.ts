@@ -39,6 +39,18 @@ export class Store {
     return this.#isComplete(path) && !this.unknownPlaces.some((place) => isWithin(path, place))
   }
 
+  /** For reading a script without keeping what it would change. */
+  copy(): Store {
+    return this.copyInto(new Store(this.name, this.#isComplete))
+  }
+
+  protected copyInto<Copy extends Store>(copy: Copy): Copy {
+    for (const [path, file] of this.files) copy.files.set(path, file)
+    for (const folder of this.folders) copy.folders.add(folder)
+    copy.unknownPlaces.push(...new Set(this.unknownPlaces))
+    return copy
+  }
+
   /** @throws NotFollowed */
   put(path: string, file: StoredFile): void {
     this.#writtenChars += 100 + (file.origin === undefined ? file.text.length : 0)
@@ -57,7 +69,7 @@ export interface Mount {
   readonly store: Store
   readonly source: string
   readonly isReadOnly?: boolean
-  /** Whether it outlasts a pod. */
+  /** Whether it outlasts its container or pod. */
   readonly isPersistent?: boolean
 }
 
@@ -70,7 +82,12 @@ export class FileTree {
   readonly own: Store
   /** What has been read, and by which path of its store it was asked for. */
   readonly reads: { readonly file: StoredFile; readonly asked: string; readonly found: string }[] = []
+  /** The paths that were looked for and are not known to be there. */
+  readonly missed = new Set<string>()
+  /** The paths and patterns that a script removes, or may remove. */
+  readonly removed: string[] = []
   writeCount = 0
+  hasWrittenOutsideMounts = false
   readonly #mounts: readonly Mount[]
 
   constructor(own: Store, mounts: readonly Mount[] = []) {
@@ -81,6 +98,11 @@ export class FileTree {
   locate(path: string): { readonly store: Store; readonly path: string; readonly mount: Mount | undefined } {
     const mount = this.#mounts.find(({ target }) => isWithin(path, target))
     return mount === undefined ? { store: this.own, path, mount } : { store: mount.store, path: posix.resolve(mount.source, posix.relative(mount.target, path)), mount }
+  }
+
+  copiedMounts(): Mount[] {
+    const copies = new Map([...new Set(this.#mounts.map(({ store }) => store))].map((store) => [store, store.copy()]))
+    return this.#mounts.map((mount) => ({ ...mount, store: copies.get(mount.store)! }))
   }
 
   read(path: string): StoredFile | undefined {
@@ -100,7 +122,9 @@ export class FileTree {
   /** undefined if the files don't tell. */
   has(path: string): boolean | undefined {
     const { store, path: stored } = this.locate(path)
-    return store.find(stored) !== undefined || (store.lacks(stored) ? false : undefined)
+    if (store.find(stored) !== undefined) return true
+    this.missed.add(path)
+    return store.lacks(stored) ? false : undefined
   }
 
   hasFolder(path: string): boolean {
@@ -111,12 +135,14 @@ export class FileTree {
   write(path: string, text: string): void {
     const { store, path: stored } = this.locate(path)
     this.writeCount++
+    this.hasWrittenOutsideMounts ||= store === this.own
     store.put(stored, { ...store.files.get(store.find(stored) ?? ''), text })
   }
 
-  remove(path: string): void {
+  remove(path: string, isCertain: boolean): void {
     const { store, path: stored } = this.locate(path)
-    store.files.delete(stored)
+    this.removed.push(path)
+    if (isCertain) store.files.delete(stored)
   }
 
   addFolder(path: string): void {
@@ -135,6 +161,7 @@ export class FileTree {
     const { store, path } = this.locate(target)
     const file = from.read(source)
     this.writeCount++
+    this.hasWrittenOutsideMounts ||= store === this.own
     if (file !== undefined) return store.put(path, file)
     const inside = from.#paths().filter((each) => isWithin(each, source) && from.has(each) === true)
     for (const each of inside) {

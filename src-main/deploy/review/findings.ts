@@ -15,6 +15,8 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'missing-copy': (path) => `The Dockerfile copies ${path}, which does not exist, so the image cannot be built.`,
   'no-such-file': (path) => `${path} will not be there when the server starts. Mount, copy or make it.`,
   'image-variable': (names) => `The image does not start without ${names}.`,
+  'missing-program': (name) => `The image has no ${name}. Use the program of its own server, or an image of Valkey.`,
+  'fails-second-start': () => 'The server starts only once. With the files of its first start in its volume, the script ends before it. A variable may be missing.',
   'crlf-script': (path) => `${path} has Windows line ends, with which Linux cannot run it. Save it with LF.`,
   'container-ends': () => 'The server goes into the background and nothing else keeps running, so the container ends at once. Set daemonize no, and start it without &.',
   'blocks-script': () => 'A server is started in the foreground, so the script never comes to the lines after it. Add & or daemonize yes.',
@@ -79,6 +81,9 @@ const WARNINGS: Wordings<WarningCode> = {
   'same-data-file': (path) => `Several servers save their keys to ${path}, and after a restart load each other's. Give each its own dir.`,
   'failing-command': (command) => `A script runs ${command} without a file, so it changes nothing. A variable may be misspelt.`,
   'state-not-kept': (path) => `${path} is not on a persistent volume, so a pod that is replaced has forgotten its cluster and its keys.`,
+  'keys-not-kept': (path) => `${path} is not on a persistent volume, so the keys are gone when the container or pod is replaced.`,
+  'removes-data': (path) => `A script removes ${path} at the start, so the server may forget its keys or its cluster.`,
+  'old-state': (file) => `${file} of an earlier cluster is among the files. The create command refuses such nodes, and its addresses may be out of date.`,
   'older-replica': () => 'This server is older than one that it may have to copy, and may not be able to read its snapshot. Use one version for all.',
   'node-failing': () => 'These nodes had failed, or could not be reached, when this was written.',
   'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix.`,
@@ -100,6 +105,8 @@ const UNJUDGED: Wordings<UnjudgedCode> = {
   'template': () => 'This is a template. Review the files that are made from it, for a Helm chart the output of helm template.',
   'operator': (kind) => `An operator makes the servers of this ${kind}, and how is not known.`,
   'unread-part': (part) => `${part} was not followed.`,
+  'run-time-step': (step) => `What comes of ${step} depends on the running system.`,
+  'edited-export': () => 'This is not as slotscope export wrote it. The export\'s scripts, probes and hooks act on what servers reply, so whether they still work is not known.',
 }
 
 const LEVELS = [['problem', PROBLEMS], ['warning', WARNINGS], ['unjudged', UNJUDGED]] as const
@@ -123,6 +130,10 @@ export class Findings {
 
   addAll(other: Findings): void {
     for (const { code, names, detail } of other.#found.values()) this.add(code, [...names], detail)
+  }
+
+  remove(code: ReviewCode): void {
+    for (const [key, found] of this.#found) if (found.code === code) this.#found.delete(key)
   }
 
   get size(): number {

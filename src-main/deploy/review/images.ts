@@ -23,6 +23,8 @@ const FAMILIES: readonly (readonly [Image['family'], RegExp])[] = [
   ['bitnami', /(^|\/)bitnami\w*\/(redis|valkey)$/],
   ['stack', /(^|\/)redis\/redis-stack(-server)?$/],
   ['grokzen', /(^|\/)grokzen\/redis-cluster$/],
+  // The examples of Kubernetes have an image of their own with this name.
+  ['other', /^(k8s\.gcr\.io|registry\.k8s\.io)\//],
   // Also from a mirror, whose host name has a dot or a port.
   ['official', /^([^/]*[.:][^/]*\/|(.*\/)?(library|amd64|arm\w+)\/)?redis$|(^|\/)valkey\/valkey(-bundle|-extensions)?$/],
   ['system', /(^|\/)(ubuntu|debian|alpine|busybox|centos|fedora|rockylinux|almalinux|amazonlinux|bash)$/],

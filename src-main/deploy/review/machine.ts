@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import type { Deployment, Place, Server } from './deployment.ts'
+import type { Deployment, Ping, Place, Server } from './deployment.ts'
 import { type FileTree, isWithin } from './file-tree.ts'
 import { Findings } from './findings.ts'
 import type { Image } from './images.ts'
@@ -13,6 +13,8 @@ import { isUnknown, unknown } from './unknown.ts'
 
 /** Programs that neither start a server nor change its settings. */
 const HARMLESS = /^(apk|apt|apt-get|yum|dnf|microdnf|brew|gem|pip3?|npm|chmod|chown|chgrp|umask|ulimit|sysctl|trap|kill|pkill|killall|pgrep|pidof|ps|date|id|whoami|uname|ls|stat|df|du|free|wc|sort|uniq|jq|base64|sha\d+sum|md5sum|od|xxd|openssl|uuidgen|nc|netcat|netstat|ss|lsof|ip|ifconfig|route|clear|tput|logger|sync|shopt|hash|getopts|useradd|adduser|groupadd|addgroup|usermod|rmdir|tail|paste|bc|nproc|diff|cmp|printenv|find|wait-for(-it|-port)?(\.sh)?)$/
+/** Of those, the uses that may end a server or take its files or its network. */
+const MAY_HARM = /^(p?kill|killall|trap) |^find .*-(delete|exec)|^(ip|route) .*\b(add|del|set|flush)\b/
 const BRINGS_FILES = /^(wget|curl|tar|unzip|git)$/
 
 /** The programs that a kind of machine has. */
@@ -44,7 +46,12 @@ export class Machine implements System {
   readonly servers: Server[] = []
   /** The ports of its own place that its commands ask. */
   readonly askedPorts: number[] = []
+  readonly pings: Ping[] = []
   askedCount = 0
+  /** While a probe is read: the servers of its container, which are taken to answer. */
+  probed: readonly Server[] | undefined
+  /** The first script that may have stopped before the present command. */
+  #stoppedScript: string | undefined
   /** Whether it starts a server or gives one its role. */
   isInvolved = false
   /** Whether something keeps it from ending after its last server has gone into the background. */
@@ -73,7 +80,9 @@ export class Machine implements System {
     const name = posix.basename(program)
     if (name === 'tail' && args.some((arg) => /^(-[a-z]*f|--follow)/i.test(arg))) this.keepsRunning()
     if (/^(apk|apt|apt-get|yum|dnf|openssl)$/.test(name) && args.some((arg) => /redis|valkey|^-(key)?out$/.test(arg))) this.files.doubt('/')
+    if (name === 'apk' && args.includes('bash')) this.files.own.put('/bin/bash', { text: '' })
     if (BRINGS_FILES.test(name) && args.some((arg) => !/^-|^https?:/.test(arg) || name === 'wget')) this.files.doubt('/')
+    if (this.setup.image !== undefined && MAY_HARM.test([name, ...args].join(' '))) this.findings.add('run-time-step', [this.setup.name], name)
     if (HARMLESS.test(name) || BRINGS_FILES.test(name)) return printUnknown(call)
     this.keepsRunning()
     this.setup.place.hasOthers = true
@@ -103,6 +112,24 @@ export class Machine implements System {
     return { found: servers.length + creations.length + roleCommands.length + places.length + this.findings.size + this.files.writeCount, asked: this.askedCount }
   }
 
+  usesBash(): void {
+    if (/alpine|busybox/.test(this.setup.image?.name ?? '') && !this.files.own.files.has('/bin/bash')) this.findings.add('unknown-value', [this.setup.name], `bash (${this.setup.image!.name})`)
+  }
+
+  mayStop(script: string): void {
+    this.#stoppedScript ??= script
+  }
+
+  get hasMaybeStopped(): boolean {
+    return this.#stoppedScript !== undefined
+  }
+
+  /** For a command without which the deployment doesn't come up. On the user's machine, conditions are about its arguments and programs. */
+  mustReach({ isCertain, scope }: Call): void {
+    const script = this.#stoppedScript ?? (isCertain ? undefined : posix.basename(scope.scriptPath))
+    if (script !== undefined && this.setup.image !== undefined) this.findings.add('run-time-step', [this.setup.name], script === 'sh' ? 'command' : script)
+  }
+
   keepsRunning(): void {
     this.isHeld = true
   }
@@ -115,6 +142,7 @@ export class Machine implements System {
   report(): void {
     const { deployment, name, image } = this.setup
     deployment.findings.addAll(this.findings)
+    deployment.pings.push(...this.pings.splice(0))
     for (const { file, asked, found } of this.files.reads) {
       if (file.origin !== undefined) deployment.used.add(file.origin)
       if (file.madeBy !== undefined && file.madeBy !== name) deployment.findings.add('made-by-script', [name], file.madeBy)

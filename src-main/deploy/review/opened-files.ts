@@ -40,12 +40,8 @@ export class OpenedFiles extends Store {
     return inside.length === 1 ? inside[0] : undefined
   }
 
-  /** For reading a script without keeping what it would change. */
-  copy(): OpenedFiles {
-    const copy = new OpenedFiles([], this.#wouldBeOpened)
-    for (const [path, file] of this.files) copy.files.set(path, file)
-    for (const folder of this.folders) copy.folders.add(folder)
-    return copy
+  override copy(): OpenedFiles {
+    return this.copyInto(new OpenedFiles([], this.#wouldBeOpened))
   }
 }
 

@@ -1,14 +1,17 @@
 import { posix } from 'node:path'
 import type { DeployFile } from '../deploy-data.ts'
 import { announcedHost, checkCluster } from './checks/cluster.ts'
+import { checkExport } from './checks/exports.ts'
 import { checkReplication } from './checks/replication.ts'
 import { checkServers } from './checks/servers.ts'
 import { Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from './deployment.ts'
+import { hasChecksum } from './export-checksum.ts'
 import { printable } from './findings.ts'
 import { OpenedFiles, openedPath, shownPath, withoutMark } from './opened-files.ts'
 import type { Review, ReviewedNode } from './review-data.ts'
 import { followCompose } from './sources/compose.ts'
 import { followConfFiles, isServerConf, isTemplate } from './sources/conf-files.ts'
+import { MAKES_CLUSTER, STARTS_SERVER } from './sources/container.ts'
 import { DOCKERFILE } from './sources/dockerfile.ts'
 import { addMadeFiles, followScripts, followUnits, isScript, makesCluster, startsServers, withCallers } from './sources/host-scripts.ts'
 import { followManifests, isHelmTemplate, isManifest } from './sources/kubernetes.ts'
@@ -26,6 +29,7 @@ export interface ReviewOptions {
 const USUAL_NAME = /(^|\/)(docker-)?compose\.ya?ml$/i
 const ABOUT_SERVERS = /redis|valkey/i
 const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insight|exporter|commander))|(redis|valkey)-server|^kind:.*(redis|valkey)/im
+const INSTALLS_CHART = /helm +(install|upgrade) .*(redis|valkey)/
 
 /** Says what these files would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. */
 export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened }: ReviewOptions = {}): Review {
@@ -34,17 +38,22 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
   const states = chosen.filter(isNodesConf)
   if (states.length > 0 && !chosen.some((file) => !states.includes(file) && (isServerConf(file) || isCompose(file) || isManifest(file) || startsServers(file)))) return reviewNodesConf(states)
   const deployment = new Deployment(new OpenedFiles(given, wouldBeOpened))
+  deployment.isExport = chosen.some(hasChecksum)
   const kind = followWithinLimits(deployment, files, chosen)
   nameServers(deployment.servers)
   checkServers(deployment)
   const cluster = checkCluster(deployment)
   const roles = checkReplication(deployment)
   reportLeftovers(deployment, chosen)
+  checkExport(deployment, files)
   for (const [name, image] of deployment.servers.length === 0 ? deployment.unseenImages : []) {
     deployment.findings.add('unknown-image', [name], image)
     deployment.others.delete(name)
   }
-  if (deployment.servers.length === 0 && deployment.findings.all.length === 0) deployment.findings.add('no-nodes', [])
+  if (deployment.servers.length === 0 && deployment.findings.all.length === 0) {
+    const hints = chosen.filter(({ text }) => [NAMES_SERVER, MAKES_CLUSTER, INSTALLS_CHART].some((pattern) => pattern.test(text)))
+    deployment.findings.add(hints.length === 0 ? 'no-nodes' : 'no-server-found', hints.map(({ path }) => path))
+  }
   const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
   return { kind, nodes, shape: deployment.findings.has('cluster-off') ? cluster : shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
 }
@@ -67,6 +76,7 @@ function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly D
   const composeFile = composeFileIn(chosen)
   const manifests = chosen.filter((file) => isManifest(file) && !isHelmTemplate(file))
   addMadeFiles(deployment, scripts)
+  for (const { path, text } of chosen) if (/\.(bat|cmd|ps1)$/i.test(path) && (STARTS_SERVER.test(text.replaceAll('.exe', '')) || MAKES_CLUSTER.test(text))) deployment.findings.add('no-server-found', [path])
   if (composeFile !== undefined || manifests.some(({ text }) => ABOUT_SERVERS.test(text))) {
     if (composeFile !== undefined) followMachines(docker, composeFile, chosen)
     else followManifests(docker, manifests, files.filter((file) => isManifest(file) && !chosen.includes(file)))
@@ -79,7 +89,7 @@ function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly D
   followUnits(docker, chosen)
   followScripts(docker, chosen.filter((file) => isScript(file) && startsServers(file) && (!isCopied(file) || /docker[ \t]+run/.test(file.text))))
   const dockerfile = deployment.servers.length === 0 ? dockerfiles.toSorted((a, b) => a.path.length - b.path.length)[0] : undefined
-  if (dockerfile !== undefined) docker.start(newService(shownPath(dockerfile.path), { build: { context: '.', dockerfile: dockerfile.path } }, posix.dirname(dockerfile.path)))
+  if (dockerfile !== undefined) docker.start({ ...newService(shownPath(dockerfile.path), { build: { context: '.', dockerfile: dockerfile.path } }, posix.dirname(dockerfile.path)), hasOtherVariables: true })
   else if (deployment.servers.length === 0) followConfFiles(docker, confFilesIn(deployment, chosen))
   if (deployment.servers.some(isClustered) || chosen.length === 1) followScripts(docker, chosen.filter((file) => creators.includes(file)))
   return dockerfile === undefined ? 'redis-conf' : 'dockerfile'

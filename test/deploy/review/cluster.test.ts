@@ -20,7 +20,7 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its 
 
   it('is read down to its settings', () => {
     const misspelt = Object.fromEntries(Object.entries(exported(3, 1)).map(([path, text]) => [path, text.replace('cluster-node-timeout', 'cluster-node-timout')]))
-    expect(found(misspelt)).toEqual([expect.stringMatching(/^refused-setting .* cluster-node-timout: there is no such setting$/)])
+    expect(found(misspelt)).toEqual([expect.stringMatching(/^refused-setting .* cluster-node-timout: there is no such setting$/), expect.stringMatching(/^edited-export /)])
   })
 })
 
@@ -72,7 +72,7 @@ networks: { inner: { ipam: { config: [{ subnet: 172.30.0.0/24 }] } } }
     ['bind 0.0.0.0', 'bind 127.0.0.1 -::1', [`binds-loopback ${all} 127.0.0.1 ::1`]],
     ['bind 0.0.0.0', 'bind 192.168.1.5', [`binds-foreign ${all} 192.168.1.5`]],
     ['bind 0.0.0.0', 'dir /var/lib/redis', [`no-such-file ${all} /var/lib/redis/`]],
-    ['bind 0.0.0.0', 'tls-port 6380', [`tls-incomplete ${all} tls-cert-file`, `tls-incomplete ${all} tls-key-file`]],
+    ['bind 0.0.0.0', 'tls-port 6380', [`tls-incomplete ${all} tls-cert-file`, `tls-incomplete ${all} tls-key-file`, `tls-incomplete ${all} tls-ca-cert-file`]],
     ['masterauth pw', 'masterauth other', [`wrong-password ${all} masterauth`]],
     ['requirepass pw\nmasterauth pw', '', [`open-to-all ${all}`]],
     ['requirepass pw\nmasterauth pw', 'protected-mode yes', [`protected-mode ${all}`]],

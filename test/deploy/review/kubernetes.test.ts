@@ -46,8 +46,11 @@ metadata: { name: create }
 spec:
   template:
     spec:
+      restartPolicy: OnFailure
       containers: [{ name: create, image: "redis:7.2", command: [bash, -c, "redis-cli --cluster create cache-{0..2}.nodes.default.svc.cluster.local:7000 --cluster-yes"] }]
 ` }
+
+const policy = (from: string): string => `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: guard }\nspec: { podSelector: {}, ingress: [{ from: [${from}] }] }\n---\n`
 
 it('finds nothing wrong with a StatefulSet, its ConfigMap and a Job', () => {
   expect(reviewOf(good)).toMatchObject({ kind: 'kubernetes', findings: [], shape: { primaries: 3, replicas: 0 }, nodes: [{ name: 'cache-0', port: 7000 }, {}, {}] })
@@ -69,7 +72,30 @@ it.each<[string, string, string[]]>([
   ['readinessProbe:', 'securityContext: { runAsNonRoot: true }\n          readinessProbe:', [`refused-manifest ${PODS} securityContext.runAsUser`]],
   ['metadata: { name: conf }', 'metadata: { name: conf, namespace: other }', ['unknown-value conf metadata.namespace: other ≠ default']],
   [', targetPort: 7000', ', targetPort: 7000, protocol: UDP', ['service-without-pods clients targetPort ≠ 7000']],
+  ['      restartPolicy: OnFailure\n', '', ['refused-manifest create restartPolicy']],
+  ['fieldRef: { fieldPath: status.podIP } } }', 'fieldRef: { fieldPath: status.podIP } } }, { name: B, valueFrom: { configMapKeyRef: { name: conf, key: b } } }', [`refused-manifest ${PODS} configMapKeyRef: b`]],
+  ['      volumes:', '      hostNetwork: true\n      volumes:', ['unread-part cache spec.hostNetwork: true']],
+  ['      volumes:', '      dnsPolicy: None\n      volumes:', ['unread-part cache spec.dnsPolicy: None']],
+  ['  replicas: 3', '  replicas: 3\n  ordinals: { start: 1 }', ['unread-part cache spec.ordinals']],
+  ['storage: 1Gi', 'storage: 1GB', ['unread-part cache spec.volumeClaimTemplates.spec.resources.requests.storage: 1GB']],
+  ['mountPath: /data }', 'mountPath: /data, subPathExpr: $(IP) }', [`unread-part ${PODS} volumeMounts.subPathExpr`]],
+  ['clusterIP: None,', 'clusterIP: None, externalName: a,', ['unread-part nodes spec.externalName']],
+  ['readinessProbe:', 'lifecycle: { preStop: { exec: { command: [redis-cli, flushall] } } }\n          readinessProbe:', [`run-time-step ${PODS} preStop`]],
+  ['readinessProbe:', 'lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }\n          readinessProbe:', []],
+  ['tcpSocket: { port: 7000 }', 'exec: { command: [sh, -c, "redis-cli -p 7000 ping | grep -q PONG"] }', []],
+  ['tcpSocket: { port: 7000 }', 'exec: { command: [sh, -c, "redis-cli -p 7000 cluster info | grep -q state:ok"] }', [`run-time-step ${PODS} readinessProbe`]],
+  ['      volumes:', '      initContainers: [{ name: first, image: acme/prepare }]\n      volumes:', [`run-time-step ${PODS} container first`]],
+  ['apiVersion: batch/v1', 'apiVersion: v1\nkind: ResourceQuota\nmetadata: { name: few }\n---\napiVersion: batch/v1', ['unread-part few ResourceQuota']],
+  ['apiVersion: batch/v1', `${policy('{ podSelector: {} }')}apiVersion: batch/v1`, []],
+  ['apiVersion: batch/v1', `${policy('{ podSelector: { matchLabels: { app: shop } } }')}apiVersion: batch/v1`, ['unread-part guard NetworkPolicy']],
+  ['cache-{0..2}.nodes.default.svc.cluster.local:7000', 'cache-{0..1}.nodes:7000 nodes:7000', ['elsewhere create nodes:7000']],
   ['replicas: 3', 'replicas: 2', ['elsewhere create cache-2.nodes.default.svc.cluster.local:7000']],
   ['status.podIP', 'status.hostIP', [`unknown-value ${PODS} cluster-announce-ip`]],
   ['metadata: { name: conf }', 'metadata: { name: other }', [`missing-file ${PODS} /conf/start.sh`, ...[0, 1, 2].map((n) => `elsewhere create cache-${n}.nodes.default.svc.cluster.local:7000`)]],
 ])('%j becomes %j', (from, to, findings) => expect(found(edited(good, 'cache.yaml', from, to))).toEqual(findings))
+
+it('finds a script that needs a missing variable only at the second start', () => {
+  const script = 'start.sh: "#!/bin/sh\\nif [ -f /data/nodes.conf ]; then [ -n \\"$NAME\\" ] || exit 1; fi\\nexec'
+  const startingWith = (name: string): string[] => found(edited(good, 'cache.yaml', 'start.sh: "#!/bin/sh\\nexec', script.replace('NAME', name)))
+  expect([startingWith('IP'), startingWith('POD_IP')]).toEqual([[], [`fails-second-start ${PODS}`]])
+})

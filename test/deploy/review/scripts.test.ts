@@ -70,7 +70,18 @@ describe('what is not understood is never passed as right', () => {
     ['if nc -z other 1; then echo "hz 5" >> /in/redis.conf; fi', 'unknown-value'],
     ['nc -z other 1 && sed -i s/yes/no/ /in/redis.conf', 'unknown-value'],
     ['echo "loadmodule /m.so" >> /in/redis.conf', 'unread-part'],
-    ['redis-cli -p 1 config set hz 5', 'unread-part'],
+    ['redis-cli -p 1 config set hz 5', 'run-time-step'],
+    ['redis-cli -p 1 cluster reset', 'run-time-step'],
+    ['echo flushall | redis-cli -p 1', 'run-time-step'],
+    ['nc -z other 1 || exit 1', 'run-time-step'],
+    ['until [ -f /tmp/go ]; do sleep 1; done', 'run-time-step'],
+    ['until redis-cli -h nobody ping; do sleep 1; done', 'run-time-step'],
+    ['until redis-cli -p 1 ping; do sleep 1; done', 'run-time-step'],
+    ['set -e; sed -i s/a/b/ /tmp/none.conf; :', 'run-time-step'],
+    ['. /opt/more.sh', 'run-time-step'],
+    ['pkill redis-server', 'run-time-step'],
+    ['rm -rf /data/*', 'removes-data'],
+    ['valkey-cli -v', 'missing-program'],
     ['select x in a; do :; done', 'unread-script'],
   ])('in a script: %s', (line, code) => expect(reviewOf(inContainer(`${line}\n${GOOD}`, conf)).findings.map((finding) => finding.code)).toContain(code))
 
@@ -92,6 +103,17 @@ describe('what is not understood is never passed as right', () => {
   it.each(['f() { f; f; }; f', 'x=a; while :; do x=$x$x; done', 'echo {1..999}{1..999}', 'all=$(seq 9999); for a in $all; do : $all; done', 'bash /in/go.sh', '$('.repeat(5000), 'echo aaaa | grep -E "(a*)*b"'])('past a limit (%#)', (script) => {
     expect(unjudged(inContainer(`${script}\n${GOOD}`, conf))).toContain('unread-script')
   })
+})
+
+it.each<[string, Record<string, string>]>([
+  ['a chart that a script installs', { 'up.sh': 'helm install cache bitnami/redis-cluster' }],
+  ['a Dockerfile whose variables come with docker run', { 'Dockerfile': 'FROM redis\nCMD redis-server --port $PORT' }],
+  ['files that a batch file starts', { 'go.cmd': 'redis-server.exe a\\redis.conf', 'a/redis.conf': 'include common.conf\nport 1', 'common.conf': 'port 1' }],
+  ['a sentinel in the home folder', { 'go.sh': 'redis-sentinel ~/lab/s.conf', 's.conf': 'sentinel monitor m 127.0.0.1 6379 1' }],
+  ['a replica with the port of its primary on another machine', { 'compose.yaml': 'services: { a: { image: redis, command: --replicaof 10.0.0.1 6379, ports: ["6379:6379"] } }' }],
+  ['the image of the examples of Kubernetes', { 'compose.yaml': 'services: { a: { image: "k8s.gcr.io/redis:v1" } }' }],
+])('leaves %s not judged, and finds no problem', (_, folder) => {
+  expect(new Set(reviewOf(folder).findings.map(({ level }) => level).filter((level) => level !== 'warning'))).toEqual(new Set(['unjudged']))
 })
 
 it('ends with a review for any mix of a shell\'s words', () => {

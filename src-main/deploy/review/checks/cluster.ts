@@ -31,6 +31,10 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
   return shape
 }
 
+function knowsOthers({ stateFile }: Server): boolean {
+  return (stateFile?.store.files.get(stateFile.path)?.text.match(/^[0-9a-f]{40} /gm) ?? []).length > 1
+}
+
 function isOff(server: Server): boolean {
   return server.isWhole && !server.isSentinel && !isClustered(server) && !isUnknown(valueOf(server, 'cluster-enabled') ?? '')
 }
@@ -104,6 +108,7 @@ function checkCreation(deployment: Deployment, creation: Creation): Review['shap
   const nodes = members.map((member) => serverAt(deployment, { name: by, place }, member, 'unknown-member'))
   for (const node of nodes.filter((each) => each !== undefined)) {
     if (isOff(node)) findings.add('cluster-off', [node.name])
+    if (knowsOthers(node)) findings.add('old-state', [node.name], valueOf(node, 'cluster-config-file') ?? 'nodes.conf')
     if (!creation.usesTls && valueOf(node, 'port') === '0') findings.add('tls-incomplete', [by], '--tls')
     if (creation.usesTls && node.isWhole && (valueOf(node, 'tls-port') ?? '0') === '0') findings.add('tls-incomplete', [node.name], 'tls-port')
     // redis-cli goes on after a password that nobody asked for.

@@ -43,6 +43,10 @@ export function machineOf(server: Server): string {
   return boundHosts(server).find((host) => !isLoopback(host)) ?? announced ?? (boundHosts(server).length === server.directives.get('bind')?.length ? boundHosts(server)[0] : undefined) ?? ''
 }
 
+export function answersAt(server: Server, port: number, usesTls: boolean): boolean {
+  return portsOf(server).clientPorts.includes(port) && usesTls === (Number(valueOf(server, 'tls-port')) === port)
+}
+
 /** The server that one finds at an address, seen from a place. */
 export function reach(deployment: Deployment, from: Place, host: string, port: number): Reached {
   if (Number.isNaN(port)) return 'unknown'
@@ -59,8 +63,10 @@ export function reach(deployment: Deployment, from: Place, host: string, port: n
   return onHost(deployment, host, port)
 }
 
+/** A name that leads to several servers may lead to any of them. */
 function best(found: readonly Reached[], otherwise: Reached): Reached {
-  return found.find((each) => typeof each !== 'string') ?? (found.includes('unknown') ? 'unknown' : otherwise)
+  const servers = [...new Set(found.filter((each) => typeof each !== 'string'))]
+  return servers.length === 1 ? servers[0]! : servers.length > 1 || found.includes('unknown') ? 'unknown' : otherwise
 }
 
 function inPlace({ servers }: Deployment, place: Place, port: number): Reached {
@@ -79,6 +85,8 @@ function onHost(deployment: Deployment, host: string, port: number): Reached {
   // Docker deals out addresses of this block, so it may be a container's.
   const mayBeContainer = /^172\.(1[6-9]|2\d|3[01])\./.test(host) && places.some(({ ip }) => isStandIn(ip)) && !servers.some((server) => machineOf(server) === host)
   if (published.length > 0 && !mayBeContainer) return best(published, 'nobody')
+  // Files with sentinels alone are for a server that something else starts.
+  if (servers.every(({ isSentinel }) => isSentinel)) return 'unknown'
   const isKnownMachine = isOwnMachine(host) || servers.some((server) => machineOf(server) === host)
   return isKnownMachine && direct.length === 0 && !deployment.host.hasOthers && servers.every((server) => server.isWhole && !Number.isNaN(portsOf(server).port)) ? 'nobody' : 'unknown'
 }

@@ -6,7 +6,7 @@ import { isBefore, isOlder } from '../settings/versions.ts'
 import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
-import { isAddressOf, isOwnMachine, serverAt } from './reach.ts'
+import { isAddressOf, isOwnMachine, machineOf, serverAt } from './reach.ts'
 
 type Roles = Map<Server, ReviewedNode['role']>
 
@@ -44,6 +44,9 @@ export function checkReplication(deployment: Deployment): Roles {
 function checkReplica(deployment: Deployment, replica: Server): Server | undefined {
   const address = replica.directives.get('replicaof')!.slice(0, 2).join(':')
   const primary = serverAt(deployment, replica, address, 'unknown-primary')
+  // An address is taken for the machine's own because of its port, which a primary on another machine has too.
+  const host = valueOf(replica, 'replicaof') ?? ''
+  if (primary === replica && !isOwnMachine(host) && !isAddressOf(replica.place, host) && machineOf(replica) !== host) return void deployment.findings.add('elsewhere', [replica.name], address)
   if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
   if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
   if (isOlder(replica.version, primary?.version)) deployment.findings.add('older-replica', [replica.name])

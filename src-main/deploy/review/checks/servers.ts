@@ -1,25 +1,49 @@
 import { isIP } from 'node:net'
 import { isLoopback } from '../../../explorer/address.ts'
-import { type Deployment, isClustered, isOn, isStandIn, listeningPorts, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
+import { type Deployment, isClustered, isOn, isStandIn, listeningPorts, type Ping, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
 import { shownPath } from '../opened-files.ts'
 import type { ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
 import { accepts, NO_LOGIN } from './logins.ts'
-import { boundHosts, isAddressOf, machineOf, splitAddress } from './reach.ts'
+import { answersAt, boundHosts, isAddressOf, machineOf, reach, splitAddress } from './reach.ts'
 
 /** Looks for what keeps any server from starting or from being reached, whatever its role. */
 export function checkServers(deployment: Deployment): void {
   for (const server of deployment.servers.filter(({ isWhole }) => isWhole)) {
     checkListening(deployment, server)
     checkTls(deployment, server)
+    reportUnread(deployment, server)
     const ports = listeningPorts(server)
     for (const port of ports.filter((each, at) => each > 0 && ports.indexOf(each) !== at)) deployment.findings.add('same-port', [server.name], port)
   }
   for (const place of deployment.places) checkPublished(deployment, place)
   checkPorts(deployment)
+  for (const ping of deployment.pings) checkPing(deployment, ping)
   checkSharedFiles(deployment, 'stateFile', ({ isSentinel }) => (isSentinel ? 'shared-sentinel-file' : 'same-nodes-file'))
   if (!deployment.findings.has('same-nodes-file')) checkSharedFiles(deployment, 'dataFile', () => 'same-data-file')
+}
+
+/** Settings that change who is reached or takes over, in ways that are not followed. */
+const UNREAD_SETTING = /^(bind-source-addr .|cluster-(replica|slave)-no-failover yes|replica-announced no|maxclients \d$|tls-(protocols|ciphers|ciphersuites) |(notification|client-reconfig)-script )/i
+
+function reportUnread({ findings, servers }: Deployment, server: Server): void {
+  const lines = [...[...server.directives].map(([name, values]) => [name, ...values]), ...server.sentinelLines]
+  for (const [name] of lines.filter((words) => UNREAD_SETTING.test(words.join(' ')))) findings.add('unread-part', [server.name], name)
+  if (!server.users?.length) return
+  const peers = servers.flatMap((other) => [other.directives.has('replicaof') || isClustered(other) ? (valueOf(other, 'masteruser') ?? 'default') : '', other.isSentinel ? (other.sentinelLines.find(([option]) => option === 'auth-user')?.[2] ?? 'default') : ''])
+  const hasAllRights = (rules: readonly string[]): boolean => rules.some((rule) => /^(\+@all|allcommands)$/.test(rule)) && !rules.some((rule) => /^(-|nocommands)/.test(rule))
+  for (const [user = '', ...rules] of server.users) if (peers.includes(user) && rules.includes('on') && !hasAllRights(rules)) findings.add('unread-part', [server.name], `user ${user}`)
+}
+
+/** A script that waits for a PING goes on only if a running server answers it. */
+function checkPing(deployment: Deployment, { by, place, address, login, usesTls, isBeforeOwnServer }: Ping): void {
+  const { host, port } = splitAddress(address)
+  const server = reach(deployment, place, host, port)
+  const isAnswered = typeof server !== 'string' && (server.place.kind === 'container' && !portsOf(server).clientPorts.includes(port) || answersAt(server, port, usesTls)) && (login === undefined || accepts(server, login) === true)
+  // The pods of a StatefulSet may start one after the other.
+  const mayWaitForItself = typeof server !== 'string' && isBeforeOwnServer && (server.startedBy === by || (place.kind === 'pod' && deployment.servers.some((each) => each.place === place)))
+  if (!isAnswered || mayWaitForItself) deployment.findings.add('run-time-step', [by], isUnknown(address) ? 'ping' : `ping ${address}`)
 }
 
 function isOnlyOnLoopback(server: Server): boolean {
@@ -66,7 +90,7 @@ function checkPublished({ servers, findings }: Deployment, place: Place): void {
 function checkPorts({ servers, places, findings, host: theHost }: Deployment): void {
   const taken = [
     ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp || (place.machineIp ?? ''), port: hostPort, name: place.name, isStarted: true, profiles: place.profiles }))),
-    ...servers.flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined, profiles: undefined }))),
+    ...servers.filter(({ isWhole, startedBy }) => isWhole || startedBy !== undefined).flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined, profiles: undefined }))),
   ]
   for (const same of Map.groupBy(taken.filter(({ port }) => port > 0), ({ place, port }) => `${place.name} ${port}`).values()) {
     const clashing = same.filter((one) => same.some((other) => other.name !== one.name && (!one.profiles || !other.profiles || one.profiles === other.profiles) && (one.host === other.host || one.host === '' || other.host === '')))
@@ -92,7 +116,8 @@ function checkSharedFiles({ servers, findings }: Deployment, key: 'stateFile' | 
 
 function checkTls({ findings }: Deployment, server: Server): void {
   if (!Number(valueOf(server, 'tls-port'))) return
-  const needed = ['tls-cert-file', 'tls-key-file'].filter((name) => valueOf(server, name) === undefined)
+  const checksPeers = valueOf(server, 'tls-auth-clients') !== 'no' || isOn(server, 'tls-cluster') || isOn(server, 'tls-replication')
+  const needed = ['tls-cert-file', 'tls-key-file', ...(checksPeers && !server.directives.has('tls-ca-cert-dir') ? ['tls-ca-cert-file'] : [])].filter((name) => valueOf(server, name) === undefined)
   // Without a plain port, nodes can only reach each other by TLS.
   const switches = valueOf(server, 'port') !== '0' ? [] : isClustered(server) ? ['tls-cluster', 'tls-replication'] : server.directives.has('replicaof') ? ['tls-replication'] : []
   for (const name of [...needed, ...switches.filter((each) => !isOn(server, each)).map((each) => `${each} yes`)]) findings.add('tls-incomplete', [server.name], name)

@@ -1,13 +1,20 @@
+import { posix } from 'node:path'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
+import { accepts } from '../checks/logins.ts'
+import { answersAt, isAddressOf } from '../checks/reach.ts'
 import type { Login } from '../deployment.ts'
 import type { Machine } from '../machine.ts'
 import type { Call, Status } from '../shell/call.ts'
-import { printUnknown } from '../shell/text-tools.ts'
+import { print, printUnknown } from '../shell/text-tools.ts'
 import { isUnknown } from '../unknown.ts'
 
 const TAKES_VALUE = /^(-[hpasunrid]|--(user|pass|cacert|cacertdir|cert|key|sni|(cluster-)?replicas|cluster-master-id|timeout))$/
+const CREATE_OPTION = /^(-[achp]|--(cluster(-yes|-replicas)?|replicas|yes|user|pass|askpass|no-auth-warning|verbose|tls|insecure|cacert|cacertdir|cert|key|sni))$/
+
+/** Commands that only ask, and those that change single keys. */
+const CHANGES_NO_SERVER = /^(ping|echo|info|role|dbsize|time|get|set|incr|keys|scan|check|(bg|last)?save|bgrewriteaof|cluster (info|nodes|slots|shards|myid)|config get|client list|sentinel (masters?|slaves|replicas|sentinels|ckquorum|get-master-addr-by-name))( |$)/
 
 /** `redis-cli`, `redis-trib.rb` and `slotscope trib`: the commands that make a cluster or give a node its role. */
 export function followClient(machine: Machine, call: Call): Status {
@@ -27,11 +34,45 @@ export function followClient(machine: Machine, call: Call): Status {
   else if (role !== undefined) {
     deployment.roleCommands.push({ by, place, address: `${host}:${port}`, role, slots: slotsOf(command, operands.slice(2)) })
     machine.isInvolved = true
+    // Whether the nodes have met by then is not followed.
+    machine.findings.add('run-time-step', [by], `cluster ${role === 'primary' ? 'addslots' : 'replicate'}`)
   } else if (/^(replicaof|slaveof|sentinel (monitor|set)|config set|acl setuser)\b/.test(command) && machine.setup.image !== undefined) {
-    machine.findings.add('unread-part', [by], /^(replicaof|slaveof)/.exec(command)?.[0] ?? command)
+    machine.findings.add('run-time-step', [by], /^(replicaof|slaveof)/.exec(command)?.[0] ?? command)
     deployment.hasRolesSetLater = true
     machine.isInvolved = true
-  } else if (isLoopback(host) && !options.has('-s') && !options.has('-u') && !operands.some(isUnknown)) machine.askedPorts.push(Number(port))
+  } else if (CHANGES_NO_SERVER.test(command) && !options.has('--eval')) return ask(machine, call, { host, port, command, options })
+  else if (machine.setup.image !== undefined || (command !== '' && !command.startsWith('shutdown'))) machine.findings.add('run-time-step', [by], stepOf(command) || posix.basename(call.program))
+  return printUnknown(call)
+}
+
+/** A command's name, without operands that may be secret. */
+function stepOf(command: string): string {
+  return /^(cluster|config|acl|sentinel|client|script|function) /.test(command) ? command : command.split(' ')[0]!
+}
+
+interface Question {
+  readonly host: string
+  readonly port: string
+  readonly command: string
+  readonly options: ReadonlyMap<string, string>
+}
+
+/** A probe gets the reply of a running server. A script may wait for a reply, which is known only of PING. */
+function ask(machine: Machine, call: Call, { host, port, command, options }: Question): Status {
+  const { name: by, place, image, hostname } = machine.setup
+  const [isPing, usesTls, login] = [command === 'ping', options.has('--tls'), loginOf(call, options)]
+  const hasAddress = !options.has('-s') && !options.has('-u')
+  const isOwn = hasAddress && (isLoopback(host) || host === hostname || isAddressOf(place, host))
+  if (isOwn) machine.askedPorts.push(Number(port))
+  const server = machine.probed?.find((each) => isOwn && answersAt(each, Number(port), usesTls))
+  if (server !== undefined) {
+    const isLetIn = login !== undefined && accepts(server, login) === true
+    if (isPing && isLetIn) return print(call, 'PONG\n')
+    // Without -e, an error of the server is no failure of the client.
+    return printUnknown(call) ?? (isLetIn || !options.has('-e') || undefined)
+  }
+  if (isPing && hasAddress && image !== undefined) machine.pings.push({ by, place, address: `${host}:${port}`, login: call.isOutputUsed ? login : undefined, usesTls, isBeforeOwnServer: machine.servers.length === 0 })
+  else if (call.isOutputUsed || !hasAddress) machine.mayStop(posix.basename(call.scope.scriptPath))
   return printUnknown(call)
 }
 
@@ -47,7 +88,9 @@ function slotsOf(command: string, words: readonly string[]): number[] | undefine
 function create(machine: Machine, call: Call, members: readonly string[], options: ReadonlyMap<string, string>): void {
   const { deployment, name: by, place, image } = machine.setup
   machine.isInvolved = true
+  if (call.startedIn === machine) machine.mustReach(call)
   if (machine.isBlocked && call.isCertain && call.startedIn === machine) machine.findings.add('blocks-script', [by])
+  for (const option of options.keys()) if (!CREATE_OPTION.test(option)) machine.findings.add('unread-part', [by], option.split('=')[0])
   const isConfirmed = ['--cluster-yes', '--yes'].some((option) => options.has(option)) || call.input !== undefined || call.scope.get('REDISCLI_CLUSTER_YES') === '1'
   if (!isConfirmed && image !== undefined && call.startedIn === machine && !machine.setup.isInteractive) machine.findings.add('not-confirmed', [by])
   const replicasEach = Number(options.get('--cluster-replicas') ?? options.get('--replicas') ?? 0)

@@ -67,6 +67,7 @@ export const serverPrograms: Programs = (name, machine) => {
   const ofImage = name === 'docker-entrypoint.sh' ? { official: officialEntrypoint, grokzen: allInOneEntrypoint }[family as string]
     : name === 'run.sh' && family.startsWith('bitnami') ? bitnamiRun
       : name === 'entrypoint.sh' && family === 'stack' ? stackEntrypoint : undefined
+  if (family === 'official' && machine.setup.image?.version?.server === 'redis' && /^valkey-(server|sentinel|cli)$/.test(name)) machine.findings.add('missing-program', [machine.setup.name], name)
   const follow = ofImage ?? EVERYWHERE.find(([pattern]) => pattern.test(name))?.[1]
   return follow && ((call) => follow(machine, call))
 }

@@ -34,6 +34,7 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   if (unwritable !== undefined) findings.add('read-only-data', [name], unwritable)
   if (image?.family === 'official') checkPaths(machine, server, folder)
   machine.isInvolved = true
+  machine.mustReach(call)
   if (!isRepeat(machine, server)) add(machine, server, call)
   return true
 }
@@ -47,7 +48,7 @@ function dataPath(settings: Settings, folder: string): string | undefined {
 function storedPath(files: FileTree, seenPath: string | undefined): StoredPath | undefined {
   if (seenPath === undefined) return undefined
   const { store, path, mount } = files.locate(seenPath)
-  return { store, path, isPersistent: mount?.isPersistent === true }
+  return { store, path, seenPath, isPersistent: mount?.isPersistent === true }
 }
 
 /** Only of the official images is it known which files and folders they have. */

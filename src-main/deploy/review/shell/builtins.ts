@@ -24,6 +24,7 @@ const set: Program = ({ args, scope }) => {
   if (options.length < args.length) scope.args = args.slice(options.length + 1)
   else if (/^[^-+]/.test(args[0] ?? '')) scope.args = args
   for (const [at, option] of options.entries()) if (/^[-+][a-z]*a/.test(option) || options[at + 1] === 'allexport') scope.exportsAll = option.startsWith('-')
+  for (const [at, option] of options.entries()) if (/^[-+][a-z]*e/.test(option) || options[at + 1] === 'errexit') scope.exitsOnError = option.startsWith('-')
   return true
 }
 

@@ -47,6 +47,10 @@ export interface System {
   notFollowed(script: string, why: string): void
   /** A script won't do what it is meant to: its first line ends in CR, with which Linux finds no interpreter, or a command lacks its file. */
   mistake(code: 'crlf-script' | 'failing-command', detail: string): void
+  /** A script is run by bash, which not every image has. */
+  usesBash(): void
+  /** Whether the script gets beyond this point is not known. */
+  mayStop(script: string): void
   /** The script doesn't end by itself. */
   keepsRunning(): void
   /** How many things it has found so far, and how often a server has been asked something. */

@@ -22,12 +22,13 @@ export function writeTo({ files, isCertain }: Pick<Call, 'files' | 'isCertain'>,
 const copy: Program = (call) => {
   const paths = pathsOf(call, call.program.endsWith('install') ? 'mog' : '')
   const target = paths.pop() ?? ''
+  const isMissing = /(cp|mv)$/.test(call.program) && paths.some((path) => call.files.has(path) === false && !call.files.hasFolder(path))
   if (call.args.includes('-d') && call.program.endsWith('install')) for (const path of [...paths, target]) call.files.addFolder(path)
   else {
     const isInto = call.files.hasFolder(target) || call.args.at(-1)?.endsWith('/') === true
     for (const path of paths) call.files.copy(call.files, path, isInto && !call.args.some((arg) => arg.endsWith('/.')) ? posix.join(target, posix.basename(path)) : target)
   }
-  return true
+  return !isMissing
 }
 
 function forEachPath(act: (call: Call, path: string) => void, withValue = ''): Program {
@@ -41,7 +42,7 @@ export const FILE_TOOLS: ReadonlyMap<string, Program> = new Map(Object.entries<P
   cp: copy, mv: copy, ln: copy, install: copy,
   mkdir: forEachPath(({ files }, path) => files.addFolder(path), 'm'),
   touch: forEachPath(({ files }, path) => void (files.read(path) ?? files.write(path, ''))),
-  rm: forEachPath(({ files, isCertain }, path) => void (isCertain && files.remove(path))),
+  rm: forEachPath(({ files, isCertain }, path) => files.remove(path, isCertain)),
   tee: (call) => forEachPath((_, path) => writeTo(call, path, inputOf(call, []), call.args.includes('-a')))(call) && print(call, inputOf(call, [])),
   mktemp: (call) => {
     const path = `/tmp/tmp.${call.scope.variables.size}`

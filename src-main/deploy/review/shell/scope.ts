@@ -22,6 +22,8 @@ export class Scope {
   args: readonly string[] | undefined = []
   scriptPath = 'sh'
   exportsAll = false
+  /** `set -e`. */
+  exitsOnError = false
   folder: string
   /** Whether there may be variables that no file names, as in the user's own shell. */
   isOpen: boolean

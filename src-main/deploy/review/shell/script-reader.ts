@@ -95,7 +95,7 @@ export class ScriptReader implements Expanding {
   #dispatch(command: Command, context: Context): Status {
     switch (command.kind) {
       case 'simple': return this.#simple(command, context)
-      case 'list': return command.commands.reduce<Status>((status, each) => (this.#jump === undefined ? this.#run(each, context) : status), true)
+      case 'list': return this.#list(command.commands, context)
       case 'pipe': return this.#pipe(command.commands, context)
       case 'and': case 'or': return this.#andOr(command, context)
       case 'not': return not(this.#run(command.body, context))
@@ -110,6 +110,20 @@ export class ScriptReader implements Expanding {
       case 'test': return this.#test(command)
       case 'arithmetic': return isNotZero(numberOf(textOfWord(command.expression, this), this.scope))
     }
+  }
+
+  #list(commands: readonly Command[], context: Context): Status {
+    let status: Status = true
+    for (const [at, command] of commands.entries()) {
+      if (this.#jump !== undefined) break
+      if (status === false && this.scope.exitsOnError && /^(simple|redirected|pipe)$/.test(commands[at - 1]!.kind)) this.#mayStop()
+      status = this.#run(command, context)
+    }
+    return status
+  }
+
+  #mayStop(): void {
+    this.#system.mayStop(posix.basename(this.scope.scriptPath))
   }
 
   #test({ words }: Of<'test'>): Status {
@@ -183,9 +197,12 @@ export class ScriptReader implements Expanding {
   #while({ condition, body, step }: Of<'while'>, context: Context): Status {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const before = this.#state('', context.input)
+      const { asked } = this.#system.progress
       const goesOn = this.#run(condition, context)
       if (goesOn === false || this.#jump !== undefined) return true
       if (goesOn === undefined) {
+        // Waiting for a server is judged with the question that is put to it.
+        if (this.#system.progress.asked === asked) this.#mayStop()
         this.#oneOf([{ kind: 'for', name: '_', words: [literal('')], body }, undefined], context)
         this.#system.keepsRunning()
         return true
@@ -195,6 +212,7 @@ export class ScriptReader implements Expanding {
       this.#run(step, context)
       const isEndless = before === this.#state('', context.input)
       if (isEndless) this.#system.keepsRunning()
+      if (isEndless && !context.isBackground && (!this.#mayHaveLeft || this.#system.progress.asked === asked)) this.#mayStop()
       // A loop that tries until something answers needn't be read again.
       if (isEndless || (this.#mayHaveLeft && round >= 20)) return true
     }
@@ -225,7 +243,7 @@ export class ScriptReader implements Expanding {
     let input = context.input
     let written: { readonly path: string; readonly isAppend: boolean; readonly output: Stream } | undefined
     for (const { operator, target } of redirects) {
-      const text = textOfWord(target, this)
+      const text = withHome(textOfWord(target, this))
       if (/^0?<+$/.test(operator)) input = { text: operator === '<<' ? text : operator === '<<<' ? `${text}\n` : inputOf(place, [text]) }
       else if (/^\d<<$/.test(operator)) place.files.own.put(`/dev/fd/${operator[0]}`, { text })
       else if (/^[1&]?>/.test(operator)) written = { path: operator.endsWith('&') ? '/dev/stderr' : posix.resolve(this.scope.folder, text), isAppend: operator.endsWith('>>'), output: { text: '' } }
@@ -246,7 +264,7 @@ export class ScriptReader implements Expanding {
   }
 
   #simple({ assignments, words }: SimpleCommand, context: Context): Status {
-    const fields = fieldsOfWords(words, this)
+    const fields = fieldsOfWords(words, this).map(withHome)
     this.#system.spend(fields.reduce((chars, field) => chars + field.length + 20, 0) / 200)
     const isLasting = fields.length === 0 || /^(local|export|declare|readonly|typeset)$/.test(fields[0]!)
     const before = assignments.map(({ name }) => this.scope.saved(name))
@@ -273,6 +291,8 @@ export class ScriptReader implements Expanding {
     if (program === 'source' || program === '.') return this.#source(args[0] ?? '', context)
     if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v')) return this.#which(args.at(-1) ?? '', context)
     if (name === 'xargs') return this.#xargs(args, context)
+    if (name === 'timeout' && args.some((arg) => /-(server|sentinel)$/.test(arg))) this.#mayStop()
+    if (name === 'bash') this.#system.usesBash()
     if (WRAPPERS.has(name)) return this.#wrapped(args, WRAPPERS.get(name)!, context)
     if (SHELL.test(name)) return this.#shell(args, context)
     const call = this.#callOf(program, args, context)
@@ -280,6 +300,7 @@ export class ScriptReader implements Expanding {
     const known = BUILTINS.get(program) ?? TEXT_TOOLS.get(name) ?? FILE_TOOLS.get(name) ?? (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
     if (known !== undefined) return known(call)
     const isScript = path !== undefined && !/^#!(?!.*\b(ba|a|da|z)?sh\b)/.test(this.#system.files.textOf(path))
+    if (isScript && /^#!.*bash/.test(this.#system.files.textOf(path))) this.#system.usesBash()
     return isScript ? this.#script(path, args, context) : this.#system.otherProgram(call)
   }
 
@@ -296,6 +317,7 @@ export class ScriptReader implements Expanding {
 
   #leave(jump: Jump, code: string | undefined, status: Status = this.#lastStatus): Status {
     this.#jump = jump
+    if (jump === 'exit' && !this.#context.isCertain && !this.#context.isBackground) this.#mayStop()
     return code === undefined ? status : isUnknown(code) ? undefined : code === '0'
   }
 
@@ -317,7 +339,10 @@ export class ScriptReader implements Expanding {
   #source(name: string, context: Context): Status {
     const file = this.#system.files.read(posix.resolve(this.scope.folder, name))
     // Such a file mostly sets variables, and each that is used will show as unknown.
-    if (file === undefined) return void (this.scope.isOpen = true)
+    if (file === undefined) {
+      this.scope.isOpen = true
+      return void this.#mayStop()
+    }
     const status = this.#run(parseScript(file.text), context)
     if (this.#jump === 'return') this.#jump = undefined
     return status
@@ -368,6 +393,11 @@ export class ScriptReader implements Expanding {
     const status = reader.#run(parseScript(text), context)
     return reader.#mayHaveLeft ? undefined : status
   }
+}
+
+/** The home folder lies outside the opened one. */
+function withHome(word: string): string {
+  return word.replace(/^~(?=\/|$)/, '/~')
 }
 
 function isNotZero(value: number): Status {

@@ -118,7 +118,7 @@ const sed: Program = (call) => {
   if (!options.has('i')) return print(call, edited(inputOf(call, operands), script, options, true))
   if (operands.length === 0 && call.isCertain) call.startedIn.mistake('failing-command', 'sed -i')
   for (const path of operands.filter((each) => call.files.has(posix.resolve(call.scope.folder, each)) !== false)) call.files.write(posix.resolve(call.scope.folder, path), edited(inputOf(call, [path]), script, options, call.isCertain))
-  return true
+  return operands.every((each) => call.files.has(posix.resolve(call.scope.folder, each)) !== false)
 }
 
 const grep: Program = (call) => {

@@ -5,13 +5,12 @@ import type { Deployment } from '../deployment.ts'
 import { hostPath, openedPath, shownPath } from '../opened-files.ts'
 import { isUnknown, unsetVariable } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, merged, textOf, variablesOf, volumeOf, withVariables } from './compose-values.ts'
+import { COMPOSE_FILE, COMPOSE_NETWORK, COMPOSE_SERVICE, COMPOSE_VOLUME, otherFields } from './known-fields.ts'
 import { type Docker, newService, type Service } from './services.ts'
 import { documentsOf } from './yaml-file.ts'
 
 const MOST_EXTENDS = 8
 const MOST_COPIES = 100
-/** Keys that change what a service runs or reaches in ways that are not followed. */
-const UNREAD_KEYS = ['volumes_from', 'external_links', 'post_start', 'provider', 'net']
 const SERVICE_KEY = /^(x-.*|annotations|attach|blkio_config|build|cap_(add|drop)|cgroup(_parent)?|command|configs|container_name|cpu.*|credential_spec|depends_on|deploy|develop|device.*|dns.*|dockerfile|domainname|driver_opts|entrypoint|env_file|environment|expose|external_links|extra_hosts|gpus|group_add|healthcheck|hostname|image|init|ipc|isolation|label_file|labels|links|log.*|mac_address|mem.*|models|net|network_mode|networks|oom_.*|pid|pids_limit|platform|ports|(post|pre)_st(art|op)|privileged|profiles|provider|pull_.*|read_only|restart|runtime|scale|secrets|security_opt|shm_size|stdin_open|stop_.*|storage_opt|sysctls|tmpfs|tty|ulimits|use_api_socket|user|userns_mode|uts|volume_driver|volumes|volumes_from|working_dir)$/
 
 /** Follows the services of a compose file, with its override file and its `.env`. */
@@ -22,7 +21,7 @@ export function followCompose(docker: Docker, file: DeployFile): void {
   const compose = withOverride(deployment, path)
   const variables = new Map([['PWD', folder], ...variablesOf(deployment.opened.files.get(posix.join(folder, '.env'))?.text ?? '')])
   const networks = fieldsOf(withVariables(compose['networks'], variables, unsetVariable))
-  if (compose['include'] !== undefined) deployment.findings.add('unread-part', [file.path], 'include')
+  for (const key of compose['services'] === undefined && compose['include'] === undefined ? [] : otherFields(compose, COMPOSE_FILE)) deployment.findings.add('unread-part', [file.path], key)
   deployment.opened.near = folder
   deployment.hasOutsiders ||= compose['include'] !== undefined || Object.values(networks).some((network) => Boolean(at(network, 'external')))
   // The first form of the file has its services at the top.
@@ -34,12 +33,14 @@ export function followCompose(docker: Docker, file: DeployFile): void {
     if (place.name === service.name) place.names.push(textOf(service.fields['x-service']))
     checkSubnets(service, networks)
     checkNames(deployment, service, services, compose)
+    for (const field of unreadFields(service, services, compose)) service.findings.add('unread-part', [service.name], field)
   }
   for (const [name = '', alias] of services.flatMap(({ fields }) => listOf(fields['links']).map((link) => textOf(link).split(':')))) {
     if (alias !== undefined) for (const place of deployment.places) if (place.names.includes(name)) place.names.push(alias)
   }
   const isWaitedFor = ({ name }: Service): number => Number(services.some(({ fields }) => at(fieldsOf(fields['depends_on'])[name], 'condition') === 'service_completed_successfully'))
   for (const service of services.toSorted((a, b) => isWaitedFor(b) - isWaitedFor(a))) docker.start(service, services)
+  for (const service of services) if (!deployment.others.has(service.name)) checkDependencies(deployment, service, services)
 }
 
 function composeAt(deployment: Deployment, path: string): Fields | undefined {
@@ -73,7 +74,6 @@ function serviceOf(deployment: Deployment, { name, file, compose, variables }: S
     if (base === undefined || posix.dirname(posix.normalize(path)) !== '.') deployment.findings.add('unread-part', [name], 'extends')
     fields = fieldsOf(merged(base ?? {}, own))
   }
-  for (const key of UNREAD_KEYS) if (fields[key] !== undefined) service.findings.add('unread-part', [name], key)
   const unset = (variable: string): string => (service.findings.add('unset-variable', [file.path], variable), unsetVariable(variable))
   const volumes = [...listOf(fields['volumes']), ...sharedFiles(deployment, compose, fields, 'configs', '/'), ...sharedFiles(deployment, compose, fields, 'secrets', '/run/secrets')]
   return { ...service, fields: fieldsOf(withVariables({ ...fields, volumes, 'x-service': name }, variables, unset)) }
@@ -99,7 +99,6 @@ function copiesOf(service: Service): Service[] {
 
 /** Compose starts nothing if any service has a key that it doesn't know, or names what the file doesn't declare. */
 function checkNames({ findings }: Deployment, { name, fields }: Service, services: readonly Service[], compose: Fields): void {
-  const keysOf = (value: unknown): string[] => [...listOf(value).map(textOf), ...Object.keys(fieldsOf(value))]
   const undeclared = (key: string, names: readonly string[]): string[] => names.filter((each) => each !== 'default' && !isUnknown(each) && !Object.hasOwn(fieldsOf(compose[key]), each)).map((each) => `${key}: ${each}`)
   const volumes = listOf(fields['volumes']).map(volumeOf).map(({ source }) => source).filter((source) => /^\w[\w.-]*$/.test(source))
   const isWhole = compose['services'] !== undefined && compose['include'] === undefined
@@ -110,6 +109,41 @@ function checkNames({ findings }: Deployment, { name, fields }: Service, service
     ...(isNamedTwice ? [`container_name: ${textOf(fields['container_name'])}`] : []),
   ]
   for (const key of refused) findings.add('refused-compose', [name], key)
+}
+
+function keysOf(value: unknown): string[] {
+  return [...listOf(value).map(textOf), ...Object.keys(fieldsOf(value))]
+}
+
+/** What a service, or a network or volume that it uses, has beyond the known fields. Keys that Compose refuses have been reported. */
+function unreadFields({ fields }: Service, services: readonly Service[], compose: Fields): string[] {
+  const networks = fields['networks'] === undefined && fields['network_mode'] === undefined ? ['default'] : keysOf(fields['networks'])
+  const volumes = listOf(fields['volumes']).map((entry) => volumeOf(entry).source)
+  const declared = Object.entries(fieldsOf(compose['volumes'])).map(([key, volume]) => ({ key, name: at(volume, 'name') }))
+  return [
+    ...otherFields(Object.fromEntries(Object.entries(fields).filter(([key]) => SERVICE_KEY.test(key))), COMPOSE_SERVICE),
+    ...networks.flatMap((name) => otherFields(fieldsOf(compose['networks'])[name], COMPOSE_NETWORK, `networks.${name}`)),
+    ...volumes.flatMap((name) => otherFields(fieldsOf(compose['volumes'])[name], COMPOSE_VOLUME, `volumes.${name}`)),
+    ...declared.filter((one) => volumes.includes(one.key) && one.name !== undefined && declared.some((other) => other !== one && other.name === one.name)).map(({ key }) => `volumes.${key}.name`),
+    ...keysOf(fields['extra_hosts']).filter((entry) => services.some(({ name }) => name === entry.split(/[:=]/)[0])).map((entry) => `extra_hosts: ${entry}`),
+    // An entrypoint that starts as root needs capabilities to become the server's user.
+    ...(fields['cap_drop'] !== undefined && fields['user'] === undefined ? ['cap_drop'] : []),
+  ]
+}
+
+/** A service starts only when those that it waits for are healthy or have ended. That is known only of servers with a health check, and of steps that end. */
+function checkDependencies({ findings, others, servers }: Deployment, service: Service, services: readonly Service[]): void {
+  const named = (name: string): Service | undefined => services.find(({ fields }) => fields['x-service'] === name)
+  for (const [name, how] of Object.entries(fieldsOf(service.fields['depends_on']))) {
+    const [other, condition] = [named(name), at(how, 'condition') ?? 'service_started']
+    if (other === undefined || condition === 'service_started') continue
+    const isServer = servers.some(({ startedBy }) => startedBy === other.name)
+    const hasCheck = at(other.fields, 'healthcheck.test') !== undefined && at(other.fields, 'healthcheck.disable') !== true
+    if (condition === 'service_healthy' ? !isServer || !hasCheck : isServer || others.has(other.name)) findings.add('unread-part', [service.name], `depends_on: ${name}`)
+  }
+  const waitedFor = new Set(keysOf(service.fields['depends_on']))
+  for (const name of waitedFor) for (const next of keysOf(named(name)?.fields['depends_on'])) waitedFor.add(next)
+  if (waitedFor.has(textOf(service.fields['x-service']))) findings.add('unread-part', [service.name], `depends_on: ${textOf(service.fields['x-service'])}`)
 }
 
 function checkSubnets({ name, fields, findings }: Service, networks: Fields): void {

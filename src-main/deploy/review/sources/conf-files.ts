@@ -31,9 +31,11 @@ export function followConfFiles(docker: Docker, files: readonly DeployFile[]): v
     const path = openedPath(file.path)
     const machine = hostMachine(docker, file.path, posix.dirname(path))
     const program = /^[ \t]*sentinel[ \t]/im.test(file.text) ? 'redis-sentinel' : 'redis-server'
+    // Something that was not understood starts it, from any folder, and may give it more settings.
+    const isStartedUnseen = docker.deployment.findings.has('no-server-found', 'unread-script', 'unknown-command')
+    if (isStartedUnseen) machine.files.doubt('/')
     startServer(machine, { ...topContext(machine), program, args: [path], scope: new Scope(new Map(), posix.dirname(path), true), files: machine.files, depth: 0 }, false)
-    // Something that was not understood starts it, and may give it more settings.
-    if (docker.deployment.findings.has('no-server-found', 'unread-script', 'unknown-command')) for (const server of machine.servers) Object.assign(server, { isWhole: false })
+    if (isStartedUnseen) for (const server of machine.servers) Object.assign(server, { isWhole: false })
     machine.report()
   }
 }

@@ -1,10 +1,12 @@
-import { type Deployment, listeningPorts, type Place } from '../deployment.ts'
-import { FileTree, type Mount } from '../file-tree.ts'
+import type { Deployment, Place } from '../deployment.ts'
+import { FileTree, isWithin, type Mount } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { type Image, isServerImage, soundsLikeServer } from '../images.ts'
 import { Machine } from '../machine.ts'
 import { serverPrograms } from '../programs/programs.ts'
 import { isUnknown } from '../unknown.ts'
+import { checkProbe, type Probe } from './probes.ts'
+import { checkSecondStart } from './second-start.ts'
 
 /** A container as a compose file, `docker run` or a pod describes it. */
 export interface Container {
@@ -19,8 +21,9 @@ export interface Container {
   readonly folder: string | undefined
   readonly mounts: readonly Mount[]
   readonly isInteractive: boolean
-  /** Commands that ask whether it is well. */
-  readonly probes: readonly (readonly string[])[]
+  readonly probes: readonly Probe[]
+  /** The field that makes its own files read-only, if one does. */
+  readonly readOnlyField: string | undefined
   /** What was found in its description and its Dockerfile. It counts if the container is about Redis. */
   readonly findings: Findings
   /** Whether more than its name says that it runs a server or makes a cluster. */
@@ -28,7 +31,7 @@ export interface Container {
 }
 
 const USUAL_PORTS = [6379, 26379]
-const WELL_KNOWN = /(^|\/)(nginx|httpd|haproxy|traefik|postgres|mysql|mariadb|mongo|rabbitmq|memcached|grafana|prometheus|node|python|php|ruby|golang|openjdk)(:|$)|insight|exporter|commander/
+export const WELL_KNOWN = /(^|\/)(nginx|httpd|haproxy|traefik|postgres|mysql|mariadb|mongo|rabbitmq|memcached|grafana|prometheus|node|python|php|ruby|golang|openjdk)(:|$)|insight|exporter|commander/
 
 /** Words in a script or Dockerfile that show that it starts a server or makes a cluster. */
 export const STARTS_SERVER = /(redis|valkey|redis-stack)-(server|sentinel)(?![-\w.])|docker[ \t]+run(?:.*\\\r?\n)*.*(redis|valkey)/
@@ -39,6 +42,7 @@ export function followContainer(deployment: Deployment, container: Container): M
   const { name, image, place, words } = container
   const machine = machineOf(deployment, container)
   const hadOthers = place.hasOthers
+  const imageFiles = image.files.copy()
   if (words.length > 0) machine.follow(words)
   const isUnseen = image.family === 'other' && words.length === 0
   if (!machine.isInvolved && !seemsServer(container, isUnseen) && !isServerImage(image)) {
@@ -53,8 +57,10 @@ export function followContainer(deployment: Deployment, container: Container): M
     if (!container.isSuspect) deployment.others.add(name)
     else if (container.findings.all.length === 0) machine.findings.add('no-server-found', [name])
   }
-  if (machine.servers.length > 0 && !machine.isHeld && machine.servers.every(({ isWhole }) => isWhole)) machine.findings.add('container-ends', [name])
-  checkProbes(deployment, container, machine)
+  if (machine.servers.length > 0) checkServers(deployment, container, machine)
+  if (!deployment.isExport) checkSecondStart(machine, words, imageFiles)
+  // Of a container that only asks the servers, such as a benchmark, it doesn't matter whether they answer.
+  if (deployment.others.has(name)) machine.pings.length = 0
   machine.findings.addAll(container.findings)
   machine.report()
   return machine
@@ -72,10 +78,20 @@ function machineOf(deployment: Deployment, container: Container): Machine {
   return new Machine({ ...container, deployment, files: new FileTree(image.files, mounts), environment: new Map([...image.environment, ...environment]), folder: folder ?? image.folder, programs: serverPrograms })
 }
 
-function checkProbes(deployment: Deployment, container: Container, { servers, findings }: Machine): void {
-  const listening = servers.flatMap(listeningPorts)
-  if (servers.length === 0 || listening.some(Number.isNaN) || container.place.hasOthers || container.place.kind === 'host') return
-  const prober = machineOf(deployment.scratch(), { ...container, place: { ...container.place } })
-  for (const probe of container.probes) prober.follow(probe)
-  for (const port of prober.askedPorts) if (!listening.includes(port) && !Number.isNaN(port)) findings.add('probe-port', [container.name], port)
+/** What keeps a server of a container from running, or from keeping its keys. */
+function checkServers(deployment: Deployment, container: Container, machine: Machine): void {
+  const { name, image, place } = container
+  const { servers, findings, files } = machine
+  if (!machine.isHeld && servers.every(({ isWhole }) => isWhole)) findings.add('container-ends', [name])
+  const mayLackServer = image.family === 'system' ? image.files.unknownPlaces.length === 0 : image.family === 'other' && !isUnknown(image.name)
+  if (mayLackServer) findings.add('unread-part', [name], `image: ${image.name}`)
+  const written = servers.flatMap(({ stateFile, dataFile }) => [stateFile, dataFile])
+  if (container.readOnlyField !== undefined && (files.hasWrittenOutsideMounts || written.some((file) => file?.store === files.own))) findings.add('unread-part', [name], container.readOnlyField)
+  for (const { dataFile, stateFile } of servers) {
+    // The official images have a volume at /data, which Docker keeps.
+    const isInContainer = dataFile?.store === files.own && place.kind !== 'pod' && !(image.family === 'official' && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store }) => isPersistent === true && store !== deployment.opened))
+    const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
+    if (dataFile?.isPersistent === false && !isInContainer && !isReported && !findings.has('read-only-data')) findings.add('keys-not-kept', [name], dataFile.seenPath)
+  }
+  for (const probe of container.probes) checkProbe(probe, machine, machineOf(deployment.scratch(), { ...container, place: { ...place } }))
 }

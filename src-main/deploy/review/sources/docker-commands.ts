@@ -4,22 +4,23 @@ import { serverPrograms } from '../programs/programs.ts'
 import type { Call, Status } from '../shell/call.ts'
 import { print, printUnknown } from '../shell/text-tools.ts'
 import { isUnknown } from '../unknown.ts'
+import { DOCKER_RUN_OPTION } from './known-fields.ts'
 import { type Docker, newService } from './services.ts'
 
 /* What the user's scripts do with docker and kubectl. */
 
 const WITHOUT_VALUE = /^(-[ditTPq]+|--(detach|rm|interactive|tty|stdin|privileged|init|read-only|no-deps|publish-all|no-TTY|quiet))$/
-const LONG_NAMES: Readonly<Record<string, string>> = { '-p': '--publish', '-v': '--volume', '-e': '--env', '-w': '--workdir', '-h': '--hostname', '--net': '--network' }
+const LONG_NAMES: Readonly<Record<string, string>> = { '-p': '--publish', '-v': '--volume', '-e': '--env', '-w': '--workdir', '-h': '--hostname', '-u': '--user', '-l': '--label', '--net': '--network' }
 
 /** The options before the first operand, and the words from there on. */
-function leadingOptions(args: readonly string[]): { readonly values: (name: string) => string[]; readonly rest: string[] } {
+function leadingOptions(args: readonly string[]): { readonly values: (name: string) => string[]; readonly names: string[]; readonly rest: string[] } {
   const options: (readonly [string, string])[] = []
   const rest = [...args]
   while (/^-./.test(rest[0] ?? '') && rest[0] !== '--') {
     const [, name = '', value] = /^([^=]*)(?:=([^]*))?$/.exec(rest.shift()!) ?? []
     options.push([LONG_NAMES[name] ?? name, value ?? (WITHOUT_VALUE.test(name) ? '' : (rest.shift() ?? ''))])
   }
-  return { values: (wanted) => options.filter(([name]) => name === wanted).map(([, value]) => value), rest }
+  return { values: (wanted) => options.filter(([name]) => name === wanted).map(([, value]) => value), names: options.map(([name]) => name), rest }
 }
 
 /** The programs of the user's own machine. */
@@ -31,9 +32,10 @@ function followDocker(docker: Docker, machine: Machine, call: Call): Status {
   let words = leadingOptions(call.args).rest
   const isCompose = call.program.endsWith('compose') || words[0] === 'compose'
   if (words[0] === 'compose' || words[0] === 'container') words = leadingOptions(words.slice(1)).rest
-  const { values, rest } = leadingOptions(words.slice(1))
+  const options = leadingOptions(words.slice(1))
+  const { values, rest } = options
   const isDocker = /docker|podman/.test(call.program)
-  if (words[0] === 'run' && isDocker && !isCompose) return run(docker, machine, call, values, rest)
+  if (words[0] === 'run' && isDocker && !isCompose) return run(docker, machine, call, options)
   const inner = docker.machine(rest[0] ?? '')
   if (words[0] === 'inspect' && inner !== undefined && call.args.some((arg) => arg.includes('IPAddress'))) return print(call, `${inner.setup.place.ip}\n`)
   if (words[0] === 'cp') return copyInto(docker, call, rest)
@@ -55,7 +57,7 @@ function copyInto(docker: Docker, { files, scope }: Call, [source = '', target =
   return true
 }
 
-function run(docker: Docker, machine: Machine, call: Call, values: (name: string) => string[], [image = '', ...command]: readonly string[]): Status {
+function run(docker: Docker, machine: Machine, call: Call, { values, names, rest: [image = '', ...command] }: ReturnType<typeof leadingOptions>): Status {
   const { deployment } = docker
   const [network = 'bridge'] = values('--network')
   const name = values('--name')[0] ?? `${image.replace(/^.*\/|:.*/g, '')}-${deployment.places.length + 1}`
@@ -70,6 +72,7 @@ function run(docker: Docker, machine: Machine, call: Call, values: (name: string
   }
   const before = deployment.servers.length + deployment.creations.length
   const service = newService(name, fields, call.scope.folder, call.scope.environment)
+  for (const option of names) if (!DOCKER_RUN_OPTION.test(option)) service.findings.add('unread-part', [name], option)
   // In Docker's own bridge, only links give names.
   if (network === 'bridge') docker.place(service).names.length = 0
   for (const [linked = '', alias = linked] of values('--link').map((link) => link.split(':'))) docker.machine(linked)?.setup.place.names.push(alias)

@@ -9,6 +9,7 @@ import { shownPath } from '../opened-files.ts'
 import { serverPrograms } from '../programs/programs.ts'
 import { isUnknown, unknown } from '../unknown.ts'
 import { interpolated, shellWords } from './compose-values.ts'
+import { DOCKERFILE_KEYWORD } from './known-fields.ts'
 
 export interface Build {
   /** For findings. */
@@ -57,6 +58,7 @@ export function builtImage(deployment: Deployment, build: Build): Image {
     const variables = new Map([...args, ...image.environment])
     const words = (): string[] => (execForm(rest) ?? shellWords(rest)).map((word) => interpolated(word, variables, (name) => (name === 'PATH' ? '/bin' : '')))
     const command = execForm(rest) ?? ['/bin/sh', '-c', document === undefined ? rest : /^<<\W*\w+\W*$/.test(rest) ? document.replace(/.*\n$/, '') : `${rest}\n${document}`]
+    if (!DOCKERFILE_KEYWORD.test(keyword)) build.findings.add('unread-part', [build.name], keyword)
     if (keyword === 'FROM') {
       if (build.target !== '' && stage === build.target) break
       const [base = '', , name = String(stages.size)] = words().filter((word) => !word.startsWith('--'))

@@ -1,12 +1,13 @@
 import { posix } from 'node:path'
 import type { DeployFile } from '../../deploy-data.ts'
-import type { Deployment } from '../deployment.ts'
+import { type Deployment, isOn, valueOf } from '../deployment.ts'
 import { FileTree, isWithin } from '../file-tree.ts'
 import { Machine } from '../machine.ts'
 import { OPENED, openedPath, shownPath } from '../opened-files.ts'
 import { unknown } from '../unknown.ts'
 import { MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
 import { hostPrograms } from './docker-commands.ts'
+import { UNIT_KEY } from './known-fields.ts'
 import { Docker } from './services.ts'
 
 /* Scripts, Makefiles and systemd units: what the user runs on the machine itself. */
@@ -101,6 +102,15 @@ function instancesIn(files: readonly DeployFile[], prefix: string): Set<string> 
   return new Set(words.map((word) => word.slice(prefix.length).replace(/\.service$/, '')).filter((instance) => /^\w/.test(instance)))
 }
 
+/** Hooks and sandbox settings are not followed, and a server must tell systemd of its start in the way that the unit's type expects. */
+function checkUnit({ findings, servers, setup }: Machine, { text }: DeployFile, type: string): void {
+  for (const [, key] of text.matchAll(/^(\w+) *=/gm)) if (!UNIT_KEY.test(key!)) findings.add('run-time-step', [setup.name], key)
+  for (const server of servers.filter(({ isWhole }) => isWhole)) {
+    const types = /^(systemd|auto)$/.test(valueOf(server, 'supervised') ?? '') ? /^(notify|simple|exec)$/ : isOn(server, 'daemonize') ? /^forking$/ : /^(simple|exec)$/
+    if (!types.test(type)) findings.add('unread-part', [setup.name], `Type=${type}`)
+  }
+}
+
 /** Follows the services of systemd. The instances of a template are those that any of the files names. */
 export function followUnits(docker: Docker, files: readonly DeployFile[]): void {
   for (const unit of files.filter(({ path }) => path.endsWith('.service')).toSorted((a, b) => Number(startsServers(b)) - Number(startsServers(a)))) {
@@ -112,6 +122,7 @@ export function followUnits(docker: Docker, files: readonly DeployFile[]): void 
       const environment = new Map(values('Environment').flatMap((line) => [...filled(line).matchAll(/(\w+)=([^ "]*)/g)].map(([, name, value]) => [name!, value!] as const)))
       const machine = hostMachine(docker, unit.path.replace('@', `@${instance}`), posix.resolve('/', filled(values('WorkingDirectory')[0] ?? '')), environment)
       for (const command of [...values('ExecStartPre'), ...values('ExecStart')]) machine.follow(['sh', '-c', filled(command.replace(/(?<= )\$\{\w+\}(?= |$)/g, '"$&"'))])
+      checkUnit(machine, unit, values('Type').at(-1) ?? 'simple')
       if (machine.isInvolved) docker.deployment.used.add(unit.path)
       if (machine.isInvolved) machine.report()
       else if (startsServers(unit)) docker.deployment.findings.add('no-server-found', [unit.path])

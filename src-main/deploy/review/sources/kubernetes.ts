@@ -3,6 +3,7 @@ import { type Deployment, listeningPorts, type Place } from '../deployment.ts'
 import { Findings } from '../findings.ts'
 import { isUnknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
+import { KUBERNETES_KIND, otherFields, POD, SERVICE, WORKLOAD } from './known-fields.ts'
 import { followPod, type Pod } from './pods.ts'
 import type { Docker } from './services.ts'
 import { documentsOf } from './yaml-file.ts'
@@ -36,13 +37,25 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
   for (const pod of pods) checkNamespaces(pod, all)
   for (const pod of pods) followPod(docker, pod, all)
   for (const service of services) if (own.includes(service)) checkService(deployment, service, pods)
+  const involved = new Set([...deployment.servers, ...deployment.creations, ...deployment.roleCommands].map(({ place }) => place))
+  const peers = pods.filter(({ place }) => involved.has(place))
   for (const object of own) {
     const kind = textOf(object['kind'])
     if (/redis|valkey/i.test(kind)) deployment.findings.add('operator', [nameOf(object)], kind)
     const changesPods = kind === 'Kustomization' && Object.keys(object).some((key) => /^(patches.*|.*Generator|images|replicas|name(Pre|Suf)fix|helmCharts)$/.test(key))
     if (changesPods || (kind === 'HelmRelease' && /redis|valkey/.test(JSON.stringify(object)))) deployment.findings.add('unread-part', [], kind)
-    if (kind === 'NetworkPolicy' && pods.some((pod) => matches(at(object, 'spec.podSelector.matchLabels') ?? {}, pod) && blocksPeers(deployment, object, pod))) deployment.findings.add('unread-part', [nameOf(object)], kind)
+    if (kind === 'NetworkPolicy' && pods.some((pod) => matches(at(object, 'spec.podSelector.matchLabels') ?? {}, pod) && blocksPeers(deployment, object, pod, peers))) deployment.findings.add('unread-part', [nameOf(object)], kind)
+    if (peers.length > 0 && mayActOnPods(object, peers)) deployment.findings.add('unread-part', [nameOf(object)], kind)
   }
+}
+
+/** Quotas, policies and the objects of other controllers may keep pods from starting, or change them. */
+function mayActOnPods(object: Fields, peers: readonly Pod[]): boolean {
+  const kind = textOf(object['kind'])
+  const target = at(object, 'spec.scaleTargetRef.name')
+  if (target !== undefined) return peers.some(({ place }) => place.name === target || place.name.replace(/-\d+$/, '') === target)
+  if (kind === 'Namespace') return Object.keys(fieldsOf(at(object, 'metadata.labels'))).some((label) => /pod-security.*enforce$|injection/.test(label))
+  return !WORKLOADS.has(kind) && !KUBERNETES_KIND.test(kind) && !/redis|valkey/i.test(kind)
 }
 
 function nameOf(object: Fields): string {
@@ -59,6 +72,9 @@ function podsOf(deployment: Deployment, object: Fields): Pod[] {
   if (object['apiVersion'] !== apiVersion) findings.add('refused-manifest', [name], `apiVersion: ${textOf(object['apiVersion'])} → ${apiVersion}`)
   else if (apiVersion === 'apps/v1' && (at(object, 'spec.selector') === undefined || !matches(at(object, 'spec.selector.matchLabels') ?? {}, { labels }))) findings.add('refused-manifest', [name], 'spec.selector')
   if (listOf(at(object, 'spec.volumeClaimTemplates')).some((claim) => at(claim, 'spec.resources.requests.storage') === undefined)) findings.add('refused-manifest', [name], 'volumeClaimTemplates: resources.requests.storage')
+  const restarts = /Job$/.test(kind) ? /^(Never|OnFailure)$/ : kind === 'Pod' ? /./ : /^Always$/
+  if (!restarts.test(textOf(at(template, 'spec.restartPolicy')) || 'Always')) findings.add('refused-manifest', [name], 'restartPolicy')
+  for (const field of [...(path === '' ? [] : otherFields(object, WORKLOAD)), ...otherFields(template, POD)]) findings.add('unread-part', [name], field)
   const count = Number(at(object, 'spec.replicas') ?? 1)
   if (kind === 'DaemonSet' || !(count + deployment.places.length <= MOST_PODS)) findings.add('unknown-value', [name], 'replicas')
   return Array.from({ length: count + deployment.places.length <= MOST_PODS ? Math.max(0, count) : 1 }, (_, index) => {
@@ -117,6 +133,10 @@ function checkService(deployment: Deployment, service: Fields, pods: readonly Po
     const isSetLater = deployment.hasOutsiders || /role|master|primary/.test(Object.keys(fieldsOf(at(service, 'spec.selector'))).join())
     return deployment.findings.add(isSetLater ? 'unknown-value' : 'service-without-pods', [name], 'selector')
   }
+  if (selected.some(({ place }) => portsAt(deployment, place).length > 0)) {
+    for (const field of otherFields(service, SERVICE)) deployment.findings.add('unread-part', [name], field)
+    if (ports.length > 1 && listOf(at(service, 'spec.ports')).some((port) => at(port, 'name') === undefined)) deployment.findings.add('refused-manifest', [name], 'spec.ports.name')
+  }
   for (const { place } of selected) {
     const [listening, targets] = [portsAt(deployment, place), place.routes.filter((route) => route.name === name).map(({ targetPort }) => targetPort)]
     const isKnown = listening.length > 0 && targets.length > 0 && !place.hasOthers && !listening.some(Number.isNaN) && !isUnknown(name)
@@ -124,9 +144,19 @@ function checkService(deployment: Deployment, service: Fields, pods: readonly Po
   }
 }
 
-/** Whether a policy fails to name some port of a server in any rule, or limits where it may connect to. Whom a rule lets in is not looked at. */
-function blocksPeers(deployment: Deployment, policy: Fields, pod: Pod): boolean {
-  const allows = (rules: unknown, port: number): boolean => listOf(rules).some((rule) => at(rule, 'ports') === undefined || listOf(at(rule, 'ports')).some((each) => portOf(pod, at(each, 'port')) === port))
-  const limitsEgress = listOf(at(policy, 'spec.policyTypes')).includes('Egress')
-  return portsAt(deployment, pod.place).some((port) => !allows(at(policy, 'spec.ingress'), port) || (limitsEgress && !allows(at(policy, 'spec.egress'), port)))
+/** Unless a policy is seen to let all peers in at each port of a server, and to leave connections out alone, DNS among them, it may keep them apart. */
+function blocksPeers(deployment: Deployment, policy: Fields, pod: Pod, peers: readonly Pod[]): boolean {
+  const hasPort = (rule: unknown, port: number): boolean => at(rule, 'ports') === undefined || listOf(at(rule, 'ports')).some((each) => (at(each, 'protocol') ?? 'TCP') === 'TCP' && isInRange(port, portOf(pod, at(each, 'port')), at(each, 'endPort')))
+  const isFor = (from: unknown, peer: Pod): boolean => Object.keys(fieldsOf(from)).join() === 'podSelector' && at(from, 'podSelector.matchExpressions') === undefined && matches(at(from, 'podSelector.matchLabels') ?? {}, peer)
+  const letsIn = (rule: unknown, peer: Pod): boolean => at(rule, 'from') === undefined || listOf(at(rule, 'from')).some((from) => isFor(from, peer))
+  const limitsEgress = listOf(at(policy, 'spec.policyTypes')).includes('Egress') || at(policy, 'spec.egress') !== undefined
+  const isOpen = (port: number): boolean => {
+    const rules = listOf(at(policy, 'spec.ingress')).filter((rule) => hasPort(rule, port))
+    return peers.every((peer) => rules.some((rule) => letsIn(rule, peer)))
+  }
+  return (limitsEgress && peers.includes(pod)) || !portsAt(deployment, pod.place).every(isOpen)
+}
+
+function isInRange(port: number, first: number, last: unknown): boolean {
+  return port >= first && port <= Number(last ?? first)
 }

@@ -4,7 +4,8 @@ import { isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'
 import { filled, unknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
-import { followContainer, MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
+import { followContainer, MAKES_CLUSTER, STARTS_SERVER, WELL_KNOWN } from './container.ts'
+import { CONTAINER, otherFields } from './known-fields.ts'
 import { type Docker, imageOrLocalBuild } from './services.ts'
 
 export interface Pod {
@@ -30,10 +31,11 @@ type Volume = Omit<Mount, 'target' | 'source'>
 export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]): void {
   const { place, spec } = pod
   const volumes = new Map<string, Volume>([
-    ...listOf(spec['volumes']).map((volume) => [textOf(at(volume, 'name')), volumeOf(fieldsOf(volume), objects)] as const),
+    ...listOf(spec['volumes']).map((volume) => [textOf(at(volume, 'name')), volumeOf(docker, fieldsOf(volume), objects)] as const),
     ...pod.claims.map((name) => [name, { store: new Store(name, () => true), isPersistent: true }] as const),
   ])
   const [first, containers] = [listOf(spec['initContainers']), listOf(spec['containers'])]
+  const unseen: string[] = []
   for (const container of [...first, ...containers].map(fieldsOf)) {
     const name = containers.length === 1 && container === containers[0] ? place.name : `${place.name}/${textOf(container['name'])}`
     const findings = new Findings()
@@ -42,23 +44,59 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     const { environment, hasOtherVariables } = environmentOf(pod, container, objects)
     const [command, args] = ['command', 'args'].map((key) => (container[key] === undefined ? undefined : listOf(container[key]).map((word) => withReferences(textOf(word), environment))))
     const words = [...(command ?? image.entrypoint), ...(args ?? (command === undefined ? image.command : []))]
-    for (const field of [...refusedFields(container, spec, words[0] ?? ''), ...refusedResources(container), ...(image.family === 'official' && dockerfile === '' ? refusedUser(container, spec) : [])]) findings.add('refused-manifest', [name], field)
+    for (const field of [...refusedFields(container, spec, words[0] ?? ''), ...refusedResources(container), ...missingKeys(container, objects), ...(image.family === 'official' && dockerfile === '' ? refusedUser(container, spec) : [])]) findings.add('refused-manifest', [name], field)
+    for (const field of unreadFields(container, spec)) findings.add('unread-part', [name], field)
+    if (!onlySleeps(at(container, 'lifecycle.preStop'))) findings.add('run-time-step', [name], 'preStop')
     const mounts = mountsOf(container, volumes, (volume) => findings.add('refused-manifest', [name], `volumeMounts: ${volume}`))
     const hadOthers = place.hasOthers
     const machine = followContainer(docker.deployment, {
       name, image, place, words, environment, hasOtherVariables, mounts, findings, hostname: textOf(spec['hostname']) || place.name, folder: textOf(container['workingDir']) || undefined, isInteractive: false,
-      probes: PROBES.map((key) => probeOf(container, container[key])),
+      probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
+      readOnlyField: at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,
       isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
     })
     // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.
     if (first.includes(container) && (words.length === 0 || machine.findings.all.length > 0)) for (const { store } of mounts) store.unknownPlaces.push('/')
+    // The pod starts only if its init containers succeed, and is ready only if its sidecars are.
+    const isDoubtful = first.includes(container) ? words.length === 0 || machine.findings.size > 0 || machine.isHeld || machine.pings.length > 0 || machine.hasMaybeStopped : container['readinessProbe'] !== undefined && !WELL_KNOWN.test(image.name)
+    if (isDoubtful && !machine.isInvolved) unseen.push(name)
     if (first.includes(container) && machine.files.reads.length > 0) docker.deployment.others.delete(name)
     if (first.includes(container)) place.hasOthers = hadOthers
     else if (machine.servers.length > 0 || docker.machine(place.name)?.setup.place !== place) docker.remember(place.name, machine)
-    const httpPorts = PROBES.map((key) => portNumberOf(container, at(container[key], 'httpGet.port')))
-    for (const port of machine.servers.flatMap(listeningPorts)) if (port > 0 && httpPorts.includes(port)) docker.deployment.findings.add('http-probe', [name], port)
-    if (machine.servers.length > 0 && at(container, 'lifecycle.postStart') !== undefined) docker.deployment.findings.add('unread-part', [name], 'postStart')
+    if (machine.servers.length > 0) checkHttpProbes(docker.deployment.findings, name, container, machine.servers.flatMap(listeningPorts))
   }
+  if (docker.deployment.servers.some((server) => server.place === place)) for (const name of unseen) docker.deployment.findings.add('run-time-step', [place.name], `container ${name.slice(place.name.length + 1)}`)
+}
+
+function checkHttpProbes(findings: Findings, name: string, container: Fields, serverPorts: readonly number[]): void {
+  for (const field of PROBES.filter((each) => at(container[each], 'httpGet') !== undefined)) {
+    const port = portNumberOf(container, at(container[field], 'httpGet.port'))
+    if (port > 0 && serverPorts.includes(port)) findings.add('http-probe', [name], port)
+    else findings.add('run-time-step', [name], field)
+  }
+}
+
+/** Keys that the API server refuses have been reported. */
+function unreadFields(container: Fields, spec: Fields): string[] {
+  const isRoot = (at(container, 'securityContext.runAsUser') ?? at(spec, 'securityContext.runAsUser') ?? 0) === 0
+  return [
+    ...otherFields(Object.fromEntries(Object.entries(container).filter(([key]) => CONTAINER_KEY.test(key))), CONTAINER),
+    ...Object.keys(fieldsOf(container['lifecycle'])).filter((hook) => hook !== 'preStop'),
+    // An entrypoint that starts as root needs capabilities to become the server's user.
+    ...(isRoot && at(container, 'securityContext.capabilities.drop') !== undefined ? ['securityContext.capabilities.drop'] : []),
+  ]
+}
+
+function onlySleeps(hook: unknown): boolean {
+  return hook === undefined || at(hook, 'sleep') !== undefined || /^([\w/]*sh -c )?[\w/]*sleep \d+$/.test(listOf(at(hook, 'exec.command')).join(' '))
+}
+
+/** A pod doesn't start with a variable from a key that its ConfigMap or Secret lacks. */
+function missingKeys(container: Fields, objects: readonly Fields[]): string[] {
+  return ([['ConfigMap', 'configMapKeyRef'], ['Secret', 'secretKeyRef']] as const).flatMap(([kind, field]) => {
+    const references = listOf(container['env']).map((variable) => at(variable, `valueFrom.${field}`)).filter((each) => each !== undefined && at(each, 'optional') !== true)
+    return references.filter((each) => entriesOf(objects, kind, at(each, 'name'))?.has(textOf(at(each, 'key'))) === false).map((each) => `${field}: ${textOf(at(each, 'key'))}`)
+  })
 }
 
 /** What the API server refuses in a container, or what keeps its program from being run. */
@@ -92,7 +130,8 @@ function portNumberOf(container: Fields, port: unknown): number {
 /** A probe as a command. One that only connects is as good as a PING. */
 function probeOf(container: Fields, probe: unknown): string[] {
   const port = at(probe, 'tcpSocket.port')
-  return port === undefined ? listOf(at(probe, 'exec.command')).map(textOf) : ['redis-cli', '-p', String(portNumberOf(container, port)), 'ping']
+  const ping = `redis-cli -p ${portNumberOf(container, port)}`
+  return port === undefined ? listOf(at(probe, 'exec.command')).map(textOf) : ['sh', '-c', `${ping} ping || ${ping} --tls ping`]
 }
 
 /** `$(NAME)` in arguments and variables. */
@@ -122,7 +161,8 @@ function environmentOf({ place, labels }: Pod, container: Fields, objects: reado
   return { environment, hasOtherVariables: sources.includes(undefined) }
 }
 
-function volumeOf(volume: Fields, objects: readonly Fields[]): Volume {
+function volumeOf(docker: Docker, volume: Fields, objects: readonly Fields[]): Volume {
+  if (volume['persistentVolumeClaim'] !== undefined) return { store: docker.volume(textOf(at(volume, 'persistentVolumeClaim.claimName'))), isPersistent: true }
   const name = textOf(volume['name'])
   const sources = volume['projected'] === undefined ? [volume] : listOf(at(volume, 'projected.sources')).map(fieldsOf)
   const isGiven = sources.some((source) => source['configMap'] !== undefined || source['secret'] !== undefined)

@@ -18,6 +18,8 @@ export interface Service {
   readonly folder: string
   /** The variables of the user's shell and of `.env`. */
   readonly variables: ReadonlyMap<string, string>
+  /** Whether the user may give it variables that no file names. */
+  readonly hasOtherVariables?: boolean
   /** What was found while it was read. It counts if the service is about Redis. */
   readonly findings: Findings
 }
@@ -45,6 +47,12 @@ export class Docker {
     this.#machines.set(name, machine)
   }
 
+  /** What a volume holds from earlier is not known, but a first start finds no state in it. */
+  volume(name: string): Store {
+    if (!this.#volumes.has(name)) this.#volumes.set(name, new Store(name, (path) => /(nodes[^/]*\.conf|\.(rdb|aof|pid))$|\/\.[^/]*$/.test(path)))
+    return this.#volumes.get(name)!
+  }
+
   /** Gives a service its network. All have theirs before the first starts, for they look each other up. */
   place({ name, fields, findings }: Service): Place {
     const mode = textOf(fields['network_mode'])
@@ -67,8 +75,9 @@ export class Docker {
     const machine = followContainer(this.deployment, {
       name, image, words, mounts, findings, place: this.place(service), hostname: textOf(fields['hostname']) || name,
       environment: new Map([...environmentFiles.flatMap((file) => [...variablesOf(file?.text ?? '')]), ...environmentOf(fields['environment'], service.variables)]),
-      hasOtherVariables: environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
-      probes: [typeof test === 'string' ? ['sh', '-c', test] : listOf(test).map(textOf).flatMap((word) => (word === 'CMD-SHELL' ? ['sh', '-c'] : word === 'CMD' ? [] : word))],
+      hasOtherVariables: service.hasOtherVariables === true || environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
+      readOnlyField: fields['read_only'] === true ? 'read_only' : undefined,
+      probes: [{ field: 'healthcheck', words: typeof test === 'string' ? ['sh', '-c', test] : listOf(test).map(textOf).flatMap((word) => (word === 'CMD-SHELL' ? ['sh', '-c'] : word === 'CMD' ? [] : word)) }],
       isSuspect: findings.has('missing-file') || [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)) || mounts.some(({ source }) => /(redis|valkey|sentinel)[^/]*\.conf$/.test(source) && image.family === 'other' && !/proxy|nginx/.test(image.name)),
     })
     for (const each of [name, textOf(fields['container_name'])]) this.remember(each || name, machine)
@@ -93,14 +102,11 @@ export class Docker {
   }
 
   #mountsOf({ name, fields, folder }: Service): Mount[] {
-    const volumes = [...listOf(fields['volumes']), ...[fields['tmpfs'] ?? []].flat().map((path) => textOf(path).split(':')[0])].map(volumeOf)
-    return volumes.filter(({ target }) => target !== '').map(({ source, target, isReadOnly }) => {
-      const mount = { target: posix.resolve('/', target), isReadOnly }
+    const volumes = [...listOf(fields['volumes']), ...[fields['tmpfs'] ?? []].flat().map((path) => ({ type: 'tmpfs', target: textOf(path).split(':')[0] }))].map((entry) => ({ ...volumeOf(entry), isPersistent: at(entry, 'type') !== 'tmpfs' }))
+    return volumes.filter(({ target }) => target !== '').map(({ source, target, isReadOnly, isPersistent }) => {
+      const mount = { target: posix.resolve('/', target), isReadOnly, isPersistent }
       if (/[/\\]|^[.~]/.test(source) || isUnknown(source)) return { ...mount, store: this.deployment.opened, source: hostPath(folder, source) }
-      const volume = source || `${name}:${target}`
-      // What a volume holds from earlier is not known, but a first start finds no state in it.
-      if (!this.#volumes.has(volume)) this.#volumes.set(volume, new Store(volume, (path) => /(nodes[^/]*\.conf|\.(rdb|aof|pid))$|\/\.[^/]*$/.test(path)))
-      return { ...mount, store: this.#volumes.get(volume)!, source: '/' }
+      return { ...mount, store: this.volume(source || `${name}:${target}`), source: '/' }
     })
   }
 
