@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { BadUrl, readServerUrl, type ServerUrl } from '../contract/server-url.ts'
+import { BadUrl, readServerUrl, type ServerUrl, type UrlSettings } from '../contract/server-url.ts'
 import { asciiLower } from '../engine/ascii.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import { bareHost } from '../explorer/connect/typed-address.ts'
@@ -25,6 +25,7 @@ export interface CliOptions extends ToolOptions {
   askSentinelPassword: boolean
   /** Something was given that only makes sense with `sentinel`. */
   needsSentinel: boolean
+  uri: string | undefined
   unusedUriParts: readonly string[]
   /** The name of a saved connection. */
   connection: string | undefined
@@ -91,7 +92,7 @@ export const CONNECTION_OPTIONS: readonly OptionRow<CliOptions>[] = [
   ['--user <username>', 'ACL user. Needs a password.', (o, value) => { o.username = value }],
   ['--askpass', 'Ask for the password without showing it.', (o) => { o.askPassword = true }],
   ['--no-auth-warning', 'Do not warn about a password on the command line.', (o) => { o.warnAboutPassword = false }],
-  ['-n <db>', 'Database number.', (o, value) => { o.db = integer(value) }],
+  ['-n <db>', 'Database number.', setDb],
   ['-2', 'Speak RESP2.', (o) => { o.protocol = 2 }],
   ['-3', 'Speak RESP3.', (o) => { o.protocol = 3 }],
   ['-c', 'Cluster mode: follow MOVED and ASK.', (o) => { o.cluster = true }],
@@ -113,7 +114,7 @@ export const CONNECTION_OPTIONS: readonly OptionRow<CliOptions>[] = [
 ]
 
 export const COMMAND_OPTIONS: readonly OptionRow<CliOptions>[] = [
-  ['-r <repeat>', 'Run the command N times (-1: for ever), -i seconds apart.', (o, value) => { o.repeat = integer(value) }],
+  ['-r <repeat>', 'Run the command N times (-1: for ever), -i seconds apart.', setRepeat],
   ['-x', 'Read the last argument from standard input.', (o) => { o.lastArgumentFromStdin = true }],
   ['-X <tag>', 'Replace the argument <tag> with standard input.', (o, value) => { o.tagFromStdin = value }],
   ['--quoted-input', 'Arguments are quoted strings with escapes.', (o) => { o.quotedInput = true }],
@@ -160,6 +161,7 @@ export function parseCliOptions(argv: readonly string[], env: Environment): Pars
         break
       }
     }
+    if (options.uri !== undefined) applyUri(options, options.uri, given)
     refuseConflicts(options, given)
   } catch (error) {
     if (error instanceof BadOption) return { kind: 'refused', message: error.message }
@@ -179,7 +181,7 @@ function defaults(): CliOptions {
   return {
     ...defaultToolOptions(),
     host: '127.0.0.1', port: DEFAULT_PORT, socketPath: undefined, cluster: false, sentinel: undefined, username: undefined, password: undefined, askPassword: false,
-    moreSeeds: [], sentinelUsername: undefined, sentinelPassword: undefined, askSentinelPassword: false, needsSentinel: false, unusedUriParts: [], connection: undefined, path: undefined, given: [],
+    moreSeeds: [], sentinelUsername: undefined, sentinelPassword: undefined, askSentinelPassword: false, needsSentinel: false, uri: undefined, unusedUriParts: [], connection: undefined, path: undefined, given: [],
     warnAboutPassword: true, db: 0, protocol: 2, repeat: 1, lastArgumentFromStdin: false, tagFromStdin: undefined,
     mode: undefined, elementDelimiter: '\n', replyDelimiter: '\n', quotedInput: false, errorExitCode: false, showPushes: undefined,
     trace: false, tls: false, tlsFiles: {}, servername: undefined, insecure: false,
@@ -187,9 +189,23 @@ function defaults(): CliOptions {
   }
 }
 
-const CONFLICTS = [['-c', '-s'], ['--sentinel', '-c'], ['--sentinel', '-s'], ['-2', '-3'], ['-x', '-X'], ['-4', '-6'], ['--functions-rdb', '--rdb']]
+const CONFLICTS = [['-c', '-s'], ['--sentinel', '-c'], ['--sentinel', '-s'], ['-2', '-3'], ['-x', '-X'], ['-4', '-6'], ['--functions-rdb', '--rdb'],
+  ['--askpass', '-a'], ['--askpass', '--pass'], ['--sentinel-askpass', '--sentinel-pass']]
+export const TLS_DETAILS = ['--sni', '--cacert', '--cacertdir', '--cert', '--key', '--insecure', '--tls-ciphers', '--tls-ciphersuites']
 /** A saved connection has all that these say. */
-const NOT_WITH_SAVED = ['-h', '-p', '-s', '-u', '--tls', '--sni', '--cacert', '--cacertdir', '--cert', '--key', '--insecure', '--tls-ciphers', '--tls-ciphersuites']
+const NOT_WITH_SAVED = ['-h', '-p', '-s', '-u', '--tls', ...TLS_DETAILS]
+/** What a URI may say, the options that say the same, and the one that would replace it. */
+const URI_PARTS: readonly (readonly [name: Exclude<keyof UrlSettings, 'sentinelGroup'> | 'sentinel' | 'host' | 'port', meaning: string, same: readonly string[], instead?: string])[] = [
+  ['host', 'the host', ['-h'], '-s'],
+  ['port', 'the port', ['-p'], '-s'],
+  ['db', 'the database', ['-n']],
+  ['tls', 'TLS', ['--tls']],
+  ['username', 'the user', ['--user']],
+  ['password', 'the password', ['-a', '--pass'], '--askpass'],
+  ['sentinel', 'the Sentinel group', ['--sentinel']],
+  ['sentinelUsername', "the sentinels' user", ['--sentinel-user']],
+  ['sentinelPassword', "the sentinels' password", ['--sentinel-pass'], '--sentinel-askpass']
+]
 
 function refuseConflicts(options: CliOptions, given: readonly string[]): void {
   const conflict = [...CONFLICTS, ...NOT_WITH_SAVED.map((word) => ['--connection', word])].find((pair) => pair.every((word) => given.includes(word)))
@@ -197,6 +213,7 @@ function refuseConflicts(options: CliOptions, given: readonly string[]): void {
   const hasSentinelLogin = (options.sentinelUsername ?? options.sentinelPassword) !== undefined || options.askSentinelPassword
   if ((options.needsSentinel || hasSentinelLogin) && (options.sentinel ?? options.connection) === undefined) throw new BadOption('Say which primary of the sentinels is meant: --sentinel <name>.')
   if (options.sentinel !== undefined && (options.cluster || options.socketPath !== undefined)) throw new BadOption('A URI of sentinels does not go with -c or -s.')
+  if (options.sentinel !== undefined && options.tribSubcommand !== undefined) throw new BadOption('Option --cluster does not go with sentinels.')
   if (options.debugging !== undefined && options.tool !== 'eval') throw new BadOption('Options --ldb and --ldb-sync-mode require --eval.')
 }
 
@@ -230,12 +247,32 @@ function setPushes(options: CliOptions, value: string): void {
   options.showPushes = first === 'y'
 }
 
-/** As in redis-cli (cli_common.c, parseRedisUri), what the URI leaves out stays as it was. */
+function setDb(options: CliOptions, value: string): void {
+  if (!/^\d{1,9}$/.test(value)) throw new BadOption(`Invalid database number for -n: '${value}'`)
+  options.db = Number(value)
+}
+
+function setRepeat(options: CliOptions, value: string): void {
+  if (!/^-?\d{1,15}$/.test(value)) throw new BadOption(`Invalid value '${value}' for -r: give a whole number, or -1 for ever`)
+  options.repeat = Number(value)
+}
+
 function setUri(options: CliOptions, value: string): void {
-  const { addresses: [first, ...more], areSentinels, settings, unused } = readUri(value)
+  if ((options.uri ?? value) !== value) throw new BadOption('Option -u is given twice, with different URIs.')
+  options.uri = value
+}
+
+/** Options may add what the URI leaves out, wherever they stand, but not contradict it. No message has a value, which may be a password. */
+function applyUri(options: CliOptions, uri: string, given: readonly string[]): void {
+  const { addresses: [first, ...more], areSentinels, settings: { sentinelGroup: sentinel, ...settings }, unused } = readUri(uri)
   if (more.length > 0 && !areSentinels) throw new BadOption('Invalid URI: only sentinels may have several addresses')
-  const { tls = false, sentinelGroup = options.sentinel, ...rest } = settings
-  Object.assign(options, rest, { sentinel: sentinelGroup, tls: options.tls || tls, host: first!.host || options.host, port: first!.port ?? options.port })
+  const told = { ...settings, sentinel, host: first!.host || undefined, port: first!.port }
+  for (const [name, meaning, same, instead] of URI_PARTS) {
+    if (told[name] === undefined) continue
+    const word = given.find((each) => each === instead || (same.includes(each) && options[name] !== told[name]))
+    if (word !== undefined) throw new BadOption(`Option ${word} and the URI of -u disagree about ${meaning}. Give it once.`)
+    Object.assign(options, { [name]: told[name] })
+  }
   options.moreSeeds = more.map(({ host, port = DEFAULT_SENTINEL_PORT }) => ({ host, port }))
   options.needsSentinel = areSentinels
   options.unusedUriParts = unused
@@ -247,9 +284,4 @@ function readUri(value: string): ServerUrl {
   } catch (error) {
     throw error instanceof BadUrl ? new BadOption(URI_PROBLEMS[error.kind](error.part)) : error
   }
-}
-
-/** Like atoi: reads the leading digits, 0 if there are none. */
-function integer(value: string): number {
-  return Number.parseInt(value, 10) || 0
 }

@@ -22,6 +22,7 @@ const DIAL_LIMIT_MS = 5000
  */
 export async function useSavedConnection(name: string, options: CliOptions, io: CliIo): Promise<void> {
   const profile = profileNamed(name, io)
+  refuseMisfits(name, options, options.sentinel ?? profile.sentinelGroup)
   const { tunnel, seeds, db = 0, trustsAnnounced } = profile
   const needsSshPassword = tunnel !== undefined && tunnel.keyFile === undefined && tunnel.useAgent !== true
   const sshPassword = needsSshPassword ? await askPassword(io, `Password of ${tunnel.username}@${tunnel.host}: `) : undefined
@@ -38,6 +39,13 @@ export async function useSavedConnection(name: string, options: CliOptions, io: 
   } catch (error) {
     throw error instanceof ConnectFailure ? new BadArgument(error.message, 'stderr') : error
   }
+}
+
+/** Options that would have no effect on this connection. */
+function refuseMisfits(name: string, { given }: CliOptions, group: string | undefined): void {
+  const word = given.find((each) => (group === undefined ? each.startsWith('--sentinel-') : each === '-c' || each === '--cluster'))
+  if (word === undefined) return
+  throw new BadArgument(group === undefined ? `Option ${word} needs --sentinel <name>, since the saved connection '${name}' has no Sentinel group.` : `Option ${word} does not go with the saved connection '${name}', which leads to sentinels.`, 'stderr')
 }
 
 function profileNamed(name: string, { env }: CliIo): ConnectionProfile {

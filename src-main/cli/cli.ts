@@ -7,7 +7,7 @@ import type { ReplyFormat } from '../terminal/reply-format.ts'
 import type { TribRunner } from '../terminal/trib-dialog.ts'
 import { linkAccess, openLink } from './cli-link.ts'
 import { BadArgument, runOnce } from './cli-once.ts'
-import { type CliOptions, parseCliOptions } from './cli-options.ts'
+import { type CliOptions, parseCliOptions, TLS_DETAILS } from './cli-options.ts'
 import { cliScreen } from './cli-screen.ts'
 import type { CliIo } from './io.ts'
 import { versionLine } from './version.ts'
@@ -44,6 +44,8 @@ async function run(options: CliOptions, io: CliIo): Promise<number> {
     io.stderr.write("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n")
   }
   if (options.unusedUriParts.length > 0) io.stderr.write(`Warning: These parts of the URI are not used: ${options.unusedUriParts.join(', ')}.\n`)
+  const unusedTlsWords = options.tls ? [] : options.given.filter((word) => TLS_DETAILS.includes(word))
+  if (unusedTlsWords.length > 0) io.stderr.write(`Warning: Without --tls the connection is not encrypted, and these options are not used: ${unusedTlsWords.join(', ')}.\n`)
   if (options.askPassword) options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
   if (options.askSentinelPassword) options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
   if (options.connection !== undefined) await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)

@@ -39,7 +39,7 @@ export const LONGEST_SECONDS = 2_000_000
 
 export const TOOL_OPTIONS: readonly OptionRow<ToolOptions>[] = [
   ['--this-node', 'Use only the node that you named, as redis-cli does.', (o) => { o.thisNodeOnly = true }],
-  ['-i <seconds>', 'Pause between repetitions, samples or pages of keys, such as 0.1.', (o, value) => { o.intervalMs = (Number.parseFloat(value) || 0) * 1000 }],
+  ['-i <seconds>', 'Pause between repetitions, samples or pages of keys, such as 0.1.', (o, value) => { o.intervalMs = seconds(value, '-i') * 1000 }],
   ['--scan', 'List all keys.', (o) => choose(o, 'scan')],
   ['--bigkeys', 'Find the keys with the most elements.', (o) => choose(o, 'bigkeys')],
   ['--memkeys', 'Find the keys that take the most memory.', (o) => choose(o, 'memkeys')],
@@ -73,6 +73,11 @@ function choose(options: ToolOptions, tool: ToolName): ToolOptions {
 function whole(value: string, option: string, least: number): number {
   if (!/^\d{1,15}$/.test(value) || Number(value) < least) throw new BadOption(`Invalid value '${value}' for ${option}: give a whole number from ${least} on`)
   return Number(value)
+}
+
+function seconds(value: string, option: string): number {
+  if (!/^(\d+\.?\d*|\.\d+)(e-?\d+)?$/i.test(value)) throw new BadOption(`Invalid value '${value}' for ${option}: give seconds, such as 2 or 0.1`)
+  return Math.min(Number(value), LONGEST_SECONDS)
 }
 
 function unquotedPattern(value: string): Bytes {
