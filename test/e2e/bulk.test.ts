@@ -69,6 +69,13 @@ describe.skipIf(isMissing(CHROMIUM, 'bulk work in the page')).each(LOOKS)('bulk 
     expect([workbench.problems, await page.locator(`${part} img`).count()]).toEqual([[], 0])
   }
 
+  it('the export dialog names the limit on values of modules', async () => {
+    await at('bulk-export').click()
+    expect(await page.locator('label', { has: at('bulk-format-jsonl') }).innerText()).toMatch(/(vector set|向量集).*JSON.*8 MB/)
+    await page.keyboard.press('Escape')
+    await at('bulk-dialog').waitFor({ state: 'hidden' })
+  })
+
   it('a table from a spreadsheet is imported, and its keys are exported, copied and given an expiry', { timeout: 240_000 }, async () => {
     const rows = [...HOSTILE.map((key) => `${key};=2+2`), 'no value', ...Array.from({ length: USER_COUNT }, (_, index) => `user:${index};用户 ${index}`)]
     await at('bulk-file').setInputFiles({ name: 'shop.csv', mimeType: 'text/csv', buffer: SAVED_FORMS[2]!.save(`Keys of the shop\n\nKey;Value\n${rows.join('\n')}\n`) })
