@@ -75,6 +75,16 @@ export function failureOfError(error: unknown, address: NodeAddress): ConnectFai
   return new ConnectFailure('unreachable', address, detail)
 }
 
+/** @returns undefined if the step fails because a node can't be used */
+export async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {
+  try {
+    return await step
+  } catch (error) {
+    if (error instanceof ConnectFailure) return undefined
+    throw error
+  }
+}
+
 /** Classifies an error reply. @returns undefined when the error is about the command, not the connection */
 export function failureOfReply(message: string, address: NodeAddress): ConnectFailure | undefined {
   if (message.startsWith('NOAUTH')) return new ConnectFailure('no-auth', address, message)

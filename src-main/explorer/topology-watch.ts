@@ -1,6 +1,7 @@
 import { formatAddress } from './address.ts'
 import { Batch } from './batch.ts'
 import { parseClusterNodes, parseInfoFields, type ClusterNodeLine } from './cluster-nodes-text.ts'
+import { substituteClusterNodes } from './cluster-nodes-substitute.ts'
 import { NetworkPath } from './connect/network-path.ts'
 import { firstToAnswer } from './connect/seeds.ts'
 import { ConnectFailure, failureOfError, failureOfReply } from './connect-failure.ts'
@@ -26,6 +27,8 @@ export interface TopologyWatchOptions {
   readonly credentials?: Credentials | undefined
   /** For sentinels, if they have another login than the servers. */
   readonly sentinelCredentials?: Credentials | undefined
+  /** The group that the user named, for sentinels that don't list theirs to this user. */
+  readonly sentinelGroup?: string | undefined
   readonly tls?: TlsSettings | boolean | undefined
   /** Tried after `seed`, in order, if that does not answer. */
   readonly moreSeeds?: readonly NodeAddress[] | undefined
@@ -92,7 +95,7 @@ export class TopologyWatch {
     const connectionsAs = (credentials: Credentials | undefined): WatchConnections => new WatchConnections({ path: this.path, credentials, timeoutMs: options.timeoutMs ?? 2000 })
     this.connections = connectionsAs(options.credentials)
     this.sentinelConnections = options.sentinelCredentials === undefined ? this.connections : connectionsAs(options.sentinelCredentials)
-    this.deployment = new Deployment({ connections: this.connections, sentinelConnections: this.sentinelConnections, onSentinelEvent: (note) => this.events.add(note) })
+    this.deployment = new Deployment({ connections: this.connections, sentinelConnections: this.sentinelConnections, sentinelGroup: options.sentinelGroup, onSentinelEvent: (note) => this.events.add(note) })
   }
 
   /** Reads the first topology and starts watching. @throws ConnectFailure when no seed can be used */
@@ -287,11 +290,13 @@ export class TopologyWatch {
   private async readViewOf(address: NodeAddress, connections: WatchConnections): Promise<View | AnsweredVisit> {
     const connection = await connections.to(address)
     const [nodes, info] = await Promise.all([connection.ask('CLUSTER', 'NODES'), connection.ask('CLUSTER', 'INFO')])
-    if (nodes.ok) {
-      const lines = await this.endpoints.apply(parseClusterNodes(nodes.text), connection)
-      return { ...this.clusterView(address, lines, parseInfoFields(info.ok ? info.text : '')), barred: barredAmong({ 'CLUSTER INFO': info }) }
+    const text = nodes.ok ? nodes.text : await substituteClusterNodes(nodes.message, (args) => connection.askValue(...args), address)
+    if (text !== undefined) {
+      const lines = await this.endpoints.apply(parseClusterNodes(text), connection)
+      return { ...this.clusterView(address, lines, parseInfoFields(info.ok ? info.text : '')), barred: barredAmong({ 'CLUSTER INFO': info, 'CLUSTER NODES': nodes }) }
     }
-    const failure = failureOfReply(nodes.message, address) ?? new ConnectFailure('not-a-cluster', address, nodes.message)
+    const refusal = nodes.ok ? '' : nodes.message
+    const failure = failureOfReply(refusal, address) ?? new ConnectFailure('not-a-cluster', address, refusal)
     if (this.options.allowStandalone !== true || !(await lacksClusterMode(failure, connection))) throw failure
     return { address, report: await askServer(connection) }
   }
@@ -354,8 +359,7 @@ export class TopologyWatch {
 /** A server checks the user's rights before its own mode. HELLO tells the mode to every user. */
 async function lacksClusterMode({ reason }: ConnectFailure, connection: WatchConnection): Promise<boolean> {
   if (reason !== 'no-permission') return reason === 'not-a-cluster'
-  const hello = await connection.askList('HELLO', '2')
-  return hello[hello.indexOf('mode') + 1] === 'standalone'
+  return (await connection.askHello()).mode === 'standalone'
 }
 
 /** Fills in the asked node's address: a node that has not met any other does not know its own. */

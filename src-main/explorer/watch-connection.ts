@@ -83,14 +83,26 @@ export class WatchConnection {
 
   /** Like {@link ask}, for replies that are lists. Lists may be nested. An error reply gives an empty list. */
   async askList(...args: [string, ...string[]]): Promise<readonly unknown[]> {
+    return (await this.tryList(...args)) ?? []
+  }
+
+  /** Like {@link askList}, but an error reply gives undefined. */
+  async tryList(...args: [string, ...string[]]): Promise<readonly unknown[] | undefined> {
     try {
       const reply: unknown = await this.redis.call(...args)
       return Array.isArray(reply) ? reply : []
     } catch (error) {
-      if (error instanceof Error && error.name === 'ReplyError') return []
+      if (error instanceof Error && error.name === 'ReplyError') return undefined
       this.close()
       throw failureOfError(error, this.address)
     }
+  }
+
+  /** The server's mode and role, which HELLO tells every user. @throws ConnectFailure */
+  async askHello(): Promise<{ readonly mode: unknown; readonly role: unknown }> {
+    const hello = await this.askList('HELLO', '2')
+    const field = (name: string): unknown => (hello.includes(name) ? hello[hello.indexOf(name) + 1] : undefined)
+    return { mode: field('mode'), role: field('role') }
   }
 
   /** Like {@link ask}, but returns a RESP value: a bulk string, an integer, nil or a list of these. @throws ConnectFailure */

@@ -75,6 +75,7 @@ export class ConnectionEntry {
       path: this.#path,
       credentials: this.credentials,
       sentinelCredentials: this.#sentinelCredentials,
+      sentinelGroup: this.#group,
       allowStandalone: true,
       onChange: (topology) => {
         this.#noteGroups(topology)
@@ -200,7 +201,8 @@ export class ConnectionEntry {
     if (name === undefined) return undefined
     checkGroup(name, this.#groupNames, formatAddress(this.#address))
     const sentinels = this.watch.topology!.sentinelGroups!.find((each) => each.name === name)!.sentinels.map(({ host, port }) => ({ host, port }))
-    return new PrimaryFinder({ name, sentinels, path: this.#path, credentials: this.#sentinelCredentials ?? this.credentials })
+    // A user without SENTINEL SENTINELS learns of no others than those that were typed.
+    return new PrimaryFinder({ name, sentinels: [...sentinels, ...(this.#isToSentinel ? this.#profile.seeds.filter((seed) => !sentinels.some((each) => sameAddress(each, seed))) : [])], path: this.#path, credentials: this.#sentinelCredentials ?? this.credentials })
   }
 
   /** A client whose slot table can be made wrong on purpose. Its commands appear in this connection's traces. */

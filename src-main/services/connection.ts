@@ -75,7 +75,7 @@ async function searchNodes(test: ConnectionTest): Promise<readonly NatProposal[]
 async function withPath<T>(profile: ConnectionProfile, secrets: ConnectionSecrets, work: (access: Omit<ConnectionTest, 'seeds'>) => Promise<T>): Promise<T> {
   const path = pathOfProfile(profile, secrets)
   try {
-    return await work({ path, credentials: credentialsOf(profile, secrets), sentinelCredentials: sentinelCredentialsOf(profile, secrets) })
+    return await work({ path, credentials: credentialsOf(profile, secrets), sentinelCredentials: sentinelCredentialsOf(profile, secrets), sentinelGroup: profile.sentinelGroup })
   } finally {
     path.close()
   }

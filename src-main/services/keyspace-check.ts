@@ -13,7 +13,8 @@ export function checkGroup(group: string | undefined, watched: readonly string[]
     if (group !== undefined) throw new Refusal('REFUSED', `${address} is no sentinel, so it has no group ${group}. Give a sentinel's address, or leave the group out.`)
     return
   }
-  if (watched.length === 0) throw new Refusal('REFUSED', `The sentinel ${address} watches no primary, or its user may not run SENTINEL MASTERS.`)
+  if (watched.length === 0 && group === undefined) throw new Refusal('REFUSED', `The sentinel ${address} lists no primary. If its user may not run SENTINEL MASTERS, connect with the group's name.`)
+  if (watched.length === 0) throw new Refusal('REFUSED', `The sentinel ${address} watches no group ${group}, or its user may not run SENTINEL GET-MASTER-ADDR-BY-NAME.`)
   const names = `${watched.toSorted().slice(0, MOST_NAMED).join(', ')}${watched.length > MOST_NAMED ? ', …' : ''}`
   if (group === undefined) throw new Refusal('REFUSED', `Choose a Sentinel group first: ${names}.`)
   if (!watched.includes(group)) throw new Refusal('REFUSED', `The sentinels watch no group ${group}, only ${names}.`)

@@ -4,9 +4,9 @@ import { ConnectFailure } from '../explorer/connect-failure.ts'
 import { bytesFromExact } from '../explorer/exact-text.ts'
 import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { Formatter } from '../keys/formats/formatter.ts'
-import { applyEdit } from '../keys/values/edits.ts'
 import { readHead } from '../keys/values/key-head.ts'
 import { KeyLine, ValueRefusal } from '../keys/values/key-line.ts'
+import { applyLastingEdit } from '../keys/values/lasting-edit.ts'
 import { readMembers } from '../keys/values/member-pages.ts'
 import { openValue, readPiece } from '../keys/values/open-value.ts'
 import { readGroup, readGroups } from '../keys/values/stream-groups.ts'
@@ -41,7 +41,7 @@ export function valueCalls({ connections }: Grounds): CallTable<keyof ValueAnswe
     'values.edit': (arg) => {
       const { connectionId, keyspace }: KeyAddress = arg
       connections.reachForChange(connectionId, keyspace)
-      return withKey(arg, (line) => applyEdit(line, arg.edit))
+      return withKey(arg, (line) => applyLastingEdit(line, arg.edit))
     },
   }
 }

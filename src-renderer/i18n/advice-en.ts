@@ -3,7 +3,7 @@
 export const adviceEn = {
   advice: {
     /** What each command would have told. */
-    tells: { INFO: 'replication lag and versions', DBSIZE: 'key counts', 'CLUSTER INFO': 'the cluster state', 'CLUSTER NODES': 'each node’s own view' } as Readonly<Record<string, string>>,
+    tells: { INFO: 'replication lag and versions', DBSIZE: 'key counts', 'CLUSTER INFO': 'the cluster state', 'CLUSTER NODES': 'moving slots and each node’s own view' } as Readonly<Record<string, string>>,
     and: ' and ',
     barred: (user: string, commands: string, missing: string) => `User ${user} may not send ${commands}, so you cannot see ${missing} here.`,
     barredFix: 'An administrator can allow it:',

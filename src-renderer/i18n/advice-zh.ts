@@ -6,7 +6,7 @@ import { listZh } from './forms-zh.ts'
 
 export const adviceZh: Wording<typeof adviceEn> = {
   advice: {
-    tells: { INFO: '复制进度和版本', DBSIZE: '键的数量', 'CLUSTER INFO': '集群状态', 'CLUSTER NODES': '各节点自己的视角' },
+    tells: { INFO: '复制进度和版本', DBSIZE: '键的数量', 'CLUSTER INFO': '集群状态', 'CLUSTER NODES': '迁移中的槽和各节点自己的视角' },
     and: '、',
     barred: (user, commands, missing) => `用户 ${user} 无权发送 ${listZh(commands)}，因此这里无法显示：${missing}。`,
     barredFix: '管理员可以这样授权：',

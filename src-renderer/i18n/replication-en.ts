@@ -37,6 +37,7 @@ export const replicationEn = {
     markLabel: (number: number, address: string, missed: string) => `${number}: ${address}, ${missed} behind`,
     beyond: 'overwritten',
     watchedBy: (name: string) => `Watched as ${name} by`,
+    quorumUnknown: 'quorum unknown',
     quorum: (quorum: number, all: number) => `quorum ${quorum} of ${all}`,
     details: {
       history: 'History',
@@ -63,6 +64,7 @@ export const replicationEn = {
     mode: 'Sentinels',
     label: 'Sentinels and what they believe',
     group: (name: string, primary: string) => `${name}: ${primary}`,
+    partlyKnown: 'The sentinels’ user may not run SENTINEL MASTERS or SENTINEL SENTINELS, so this picture lacks sentinels or what they believe.',
     rule: (quorum: number, majority: number, all: number, wait: string) =>
       `A sentinel suspects the primary after ${wait} without an answer (SDOWN). When ${quorum} of ${all} do, that is the quorum, and it counts as down (ODOWN). One sentinel then replaces it, if ${majority} of ${all} vote for it.`,
     columns: { sentinel: 'Sentinel', primary: 'Says the primary is', opinion: 'and that it is', others: 'Knows', epoch: 'Config epoch' },

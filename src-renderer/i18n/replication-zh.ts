@@ -38,6 +38,7 @@ export const replicationZh: Wording<typeof replicationEn> = {
     markLabel: (number, address, missed) => `${number}：${address}，落后 ${missed}`,
     beyond: '已被覆盖',
     watchedBy: (name) => `监视 ${name} 的哨兵`,
+    quorumUnknown: '法定人数未知',
     quorum: (quorum, all) => `法定人数 ${quorum} / ${all}`,
     details: {
       history: '历史 ID',
@@ -64,6 +65,7 @@ export const replicationZh: Wording<typeof replicationEn> = {
     mode: '哨兵',
     label: '哨兵及其看法',
     group: (name, primary) => `${name}：${primary}`,
+    partlyKnown: '哨兵的用户无权执行 SENTINEL MASTERS 或 SENTINEL SENTINELS，因此这里缺少部分哨兵或它们的判断。',
     rule: (quorum, majority, all, wait) =>
       `哨兵在 ${durationZh(wait)}内收不到主节点的响应，就会怀疑它（主观下线 SDOWN）。${all} 个哨兵中有 ${quorum} 个这样认为，即达到法定人数，它就算已下线（客观下线 ODOWN）。随后由一个哨兵替换它，前提是得到 ${all} 票中的 ${majority} 票。`,
     columns: { sentinel: '哨兵', primary: '它认为主节点是', opinion: '状态', others: '认识', epoch: '配置纪元' },

@@ -52,7 +52,7 @@ export function replicationTree({ primary, replicas }: ShardGroup, width: number
   const cardWidth = Math.min(CARD.most, Math.max(CARD.least, Math.floor((width - (columns - 1) * COLUMN_GAP) / columns)))
   const fromTop = members
     .toSorted((a, b) => rankOf(places.get(a.nodeId)!) - rankOf(places.get(b.nodeId)!))
-    .filter(({ nodeId }) => nodeId !== primary?.nodeId)
+    .filter(({ nodeId, role }) => nodeId !== primary?.nodeId || (role === 'replica' && replicas.length === 0))
   const cards = members.map((node): TreeCard => {
     const { depth, row } = places.get(node.nodeId)!
     return {

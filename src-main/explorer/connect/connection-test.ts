@@ -10,6 +10,7 @@ export interface ConnectionTest {
   readonly seeds: readonly NodeAddress[]
   readonly credentials: Credentials | undefined
   readonly sentinelCredentials?: Credentials | undefined
+  readonly sentinelGroup?: string | undefined
   readonly path: NetworkPath
   readonly timeoutMs?: number
 }

@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../address.ts'
+import { askClusterNodes } from '../cluster-nodes-substitute.ts'
 import { parseClusterNodes, type ClusterNodeLine } from '../cluster-nodes-text.ts'
 import { ConnectFailure, failureOfError, failureOfReply } from '../connect-failure.ts'
 import { authCommand, type Credentials } from '../credentials.ts'
@@ -67,7 +68,7 @@ function candidates(seed: NodeAddress, seeds: readonly NodeAddress[], lines: rea
 async function readNodes(address: NodeAddress, credentials: Credentials | undefined, path: NetworkPath, timeoutMs: number): Promise<{ seed: NodeAddress; lines: ClusterNodeLine[] }> {
   const connection = await NodeConnection.open({ address, credentials, path, connectTimeoutMs: timeoutMs })
   try {
-    const reply = await connection.send(['CLUSTER', 'NODES'], timeoutMs)
+    const reply = await askClusterNodes((args) => connection.send(args, timeoutMs), address)
     if (reply.type === 'error') throw failureOfReply(reply.message, address) ?? new ConnectFailure('not-a-cluster', address, reply.message)
     const lines = parseClusterNodes(replyBytes(reply) ?? '')
     const type = preferredEndpointType(await connection.send(['CLUSTER', 'SLOTS'], timeoutMs), lines)

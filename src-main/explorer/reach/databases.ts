@@ -1,8 +1,9 @@
 import { least } from '../../engine/extremes.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../cluster-nodes-text.ts'
 import { ConnectFailure } from '../connect-failure.ts'
 import { inTurns } from '../in-turns.ts'
+import { fieldMap } from '../key-spec.ts'
 import { databaseSizesIn } from '../keyspace-info.ts'
 import type { Reach } from './reach.ts'
 import type { Databases, NodeLabel } from './reach-data.ts'
@@ -38,7 +39,7 @@ async function tryEach(reach: Reach, node: NodeLabel): Promise<Databases> {
   try {
     for (let db = 0; db < MOST_TRIED; db++) {
       const [selected, size] = await connection.pipeline([db === 0 ? ['PING'] : ['SELECT', String(db)], ['DBSIZE']])
-      if (db > 0 && selected!.type === 'error') return selected!.message.startsWith('NOPERM') ? { ...UNKNOWN, filled } : { count: db, filled, isCounted: true }
+      if (db > 0 && selected!.type === 'error') return selected!.message.startsWith('NOPERM') && !hasOneDatabase(await connection.send(['HELLO'])) ? { ...UNKNOWN, filled } : { count: db, filled, isCounted: true }
       if (size!.type !== 'integer') break
       if (size!.value > 0n) filled.push({ db, keyCount: Number(size!.value) })
     }
@@ -46,6 +47,12 @@ async function tryEach(reach: Reach, node: NodeLabel): Promise<Databases> {
   } finally {
     connection.close()
   }
+}
+
+/** Only the clusters of Valkey 9 and later can have more. */
+function hasOneDatabase(hello: RespValue): boolean {
+  const [mode, server, version] = ['mode', 'server', 'version'].map((name) => replyBytes(fieldMap(hello).get(name)))
+  return mode === 'cluster' && (server !== 'valkey' || Number.parseInt(version ?? '', 10) < 9)
 }
 
 function unknownIfLost(error: unknown): Databases {

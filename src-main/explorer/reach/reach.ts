@@ -6,6 +6,7 @@ import type { NetworkPath } from '../connect/network-path.ts'
 import type { Credentials } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import type { NodeConnection } from '../node-connection.ts'
+import type { SentinelGroup } from '../sentinel/sentinel-data.ts'
 import type { Topology, TopologyNode } from '../topology.ts'
 import type { TopologyWatch } from '../topology-watch.ts'
 import { NodePool, type PoolTarget } from './node-pool.ts'
@@ -24,6 +25,8 @@ export interface ReachOptions {
 
 const HURRY_MS = 5000
 const LOOK_LIMIT_MS = 1000
+/** Each server or sentinel that hangs holds a picture up, and a failover often has one. */
+const SENTINELS_LIMIT_MS = 4000
 const LABELS = new WeakMap<Topology, readonly NodeLabel[]>()
 
 /**
@@ -87,6 +90,12 @@ export class Reach {
     return this.#ownPrimaries.map((primary) => this.#standIns.get(primary.shard) ?? primary)
   }
 
+  /** The sentinels that decide who the primary of these keys is, if there are any. */
+  get sentinelGroup(): SentinelGroup | undefined {
+    const { group } = this.keyspace
+    return this.topology.sentinelGroups?.find(({ name, primaryId, promotedId = primaryId }) => (group === undefined ? promotedId === this.#ownPrimaries[0]?.nodeId : name === group))
+  }
+
   /** By the latest picture, which may be some seconds old; undefined if nobody serves the key's slot. */
   ownerOf(key: Bytes): NodeLabel | undefined {
     const { kind, shards } = this.topology
@@ -98,14 +107,14 @@ export class Reach {
 
   /** Where commands go now: those for one key, or for any. */
   destinationOf(key?: Bytes): Destination {
-    const { kind, sentinelGroups = [] } = this.topology
+    const { kind } = this.topology
     const { seed, watch } = this.#options
     const servers = key === undefined ? this.primaries : [this.ownerOf(key)].filter((owner) => owner !== undefined)
     const primaries = this.#ownPrimaries
     const typed = this.nodes.find(({ nodeId }) => nodeId === watch.lookup(seed)?.nodeId)
     return {
       db: this.keyspace.db,
-      group: this.keyspace.group ?? sentinelGroups.find(({ primaryId, promotedId = primaryId }) => promotedId === primaries[0]?.nodeId)?.name,
+      group: this.keyspace.group ?? this.sentinelGroup?.name,
       isCluster: kind === 'cluster',
       servers,
       typedReplica: typed?.role === 'replica' && !servers.some(({ nodeId }) => nodeId === typed.nodeId) ? formatAddress(seed) : undefined,
@@ -125,7 +134,7 @@ export class Reach {
   staysPrimary(address: NodeAddress): boolean {
     const { kind, sentinelGroups = [] } = this.topology
     const node = [...this.primaries, ...this.nodes.filter(({ role }) => kind === 'cluster' && role === 'primary')].find((each) => sameAddress(each, address))
-    return node !== undefined && !sentinelGroups.some(({ primaryId, sentinels }) => primaryId === node.nodeId && sentinels.some(({ opinion }) => opinion?.isFailingOver === true))
+    return node !== undefined && !sentinelGroups.some((group) => group.primaryId === node.nodeId && isBeingReplaced(group))
   }
 
   /** Something says that the picture is out of date. */
@@ -133,11 +142,18 @@ export class Reach {
     this.#options.watch.hurry(HURRY_MS)
   }
 
-  /** Takes a new picture, but waits for it only for a moment: a node that hangs holds it up. */
-  async lookNow(): Promise<void> {
+  /** Takes a new picture, but waits for it only for a moment: a node that hangs holds it up. @returns whether it came */
+  lookNow(limitMs = LOOK_LIMIT_MS): Promise<boolean> {
     // If no node answers, the old picture stays, and the connection shows that it is broken.
-    const looked = this.#options.watch.refresh().catch(() => undefined)
-    await Promise.race([looked, sleep(LOOK_LIMIT_MS, undefined, { ref: false })])
+    const looked = this.#options.watch.refresh().then(() => true, () => false)
+    return Promise.race([looked, sleep(limitMs, false, { ref: false })])
+  }
+
+  /** Takes a picture with what the sentinels say from now on. @returns whether one of this group has answered */
+  async askSentinels(): Promise<boolean> {
+    // The first may join a look that has asked them already.
+    await this.lookNow(SENTINELS_LIMIT_MS)
+    return (await this.lookNow(SENTINELS_LIMIT_MS)) && this.sentinelGroup?.sentinels.some(({ opinion }) => opinion !== undefined) === true
   }
 
   /** Every scan of a node goes through this. */
@@ -212,6 +228,12 @@ export class Reach {
     const best = answering.find(({ nodeId }) => nodeId === seedId) ?? answering.sort((a, b) => (b.replication?.offset ?? 0) - (a.replication?.offset ?? 0))[0]
     return this.nodes.find(({ nodeId }) => nodeId === best?.nodeId)
   }
+}
+
+/** Where sentinels don't tell of a failover, all that shows is that they name different primaries. */
+function isBeingReplaced({ sentinels, isPartlyKnown }: SentinelGroup): boolean {
+  const opinions = sentinels.flatMap(({ opinion }) => opinion ?? [])
+  return opinions.some(({ isFailingOver, primary }) => isFailingOver || (isPartlyKnown === true && primary !== opinions[0]!.primary))
 }
 
 function labelsOf({ shards, nodes }: Topology): NodeLabel[] {

@@ -51,7 +51,7 @@ export class Deployment {
     const ids = new Map(watched.map(({ address }) => [idOfAddress(address), idOf(address)]))
     this.#toldSources = new Map(watched.flatMap(({ address, primary }) => (primary === undefined ? [] : [[idOf(address), idOf(primary)] as const])))
     const lines = this.#members.update(visits, watched, asked, Date.now())
-    const isAlone = lines.length < 2 && groups.length === 0
+    const isAlone = lines.length < 2 && lines[0]?.role !== 'replica' && groups.length === 0
     return {
       kind: first.isSentinel ? 'sentinel' : isAlone ? 'standalone' : 'replication',
       viewOf: asked,

@@ -8,6 +8,7 @@ import type { Visit } from './server-walk.ts'
 /** What is said of a server by others, or what it said itself before it fell silent. */
 interface Standing {
   readonly primary: NodeAddress | undefined
+  readonly hidesPrimary?: boolean | undefined
   readonly isConnected: boolean
 }
 
@@ -35,17 +36,19 @@ export class Members {
     const othersSay = standings([...servers.values()], placeOf)
     return [...servers].flatMap(([key, { address, report }]) => {
       const [watched, named] = [sentinelSays.get(key), othersSay.get(key)]
-      const own = report && { primary: report.primary && placeOf(report.primary), isConnected: report.isLinkUp }
-      const standing =
+      const source = report?.hidesPrimary === true ? (watched?.primary ?? named?.primary) : report?.primary
+      const own: Standing | undefined = report && { primary: source && placeOf(source), hidesPrimary: report.hidesPrimary, isConnected: report.isLinkUp }
+      const standing: Standing | undefined =
         own ?? (watched && { primary: watched.primary && placeOf(watched.primary), isConnected: false }) ?? named ?? this.#recall(key, nowMs)
       if (standing === undefined) return []
       if (own !== undefined) this.#known.set(key, { ...own, address, answeredAtMs: nowMs })
       const isListed =
-        standing.primary === undefined || servers.get(formatAddress(standing.primary))?.report === undefined || named?.isConnected === true
+        standing.primary === undefined || standing.hidesPrimary === true || servers.get(formatAddress(standing.primary))?.report === undefined || named?.isConnected === true
       const isConnected = standing.isConnected && isListed && watched?.isConnected !== false
       return plainLine({
         address,
         primary: standing.primary,
+        hidesPrimary: standing.hidesPrimary,
         isMyself: sameAddress(address, placeOf(asked)),
         isSuspected: watched?.isSuspected,
         isDown: watched?.isDown,

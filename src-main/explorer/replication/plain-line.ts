@@ -14,6 +14,8 @@ export interface PlainServer {
   readonly address: NodeAddress
   /** The server it copies, which may be a replica too; undefined for a primary. */
   readonly primary: NodeAddress | undefined
+  /** It is a replica, also if `primary` is not known. */
+  readonly hidesPrimary?: boolean | undefined
   readonly isMyself: boolean
   /** SDOWN and ODOWN, if sentinels watch it. They become the flags `s_down` and `o_down`. */
   readonly isSuspected?: boolean | undefined
@@ -21,7 +23,8 @@ export interface PlainServer {
   readonly isConnected: boolean
 }
 
-export function plainLine({ address, primary, isMyself, isSuspected, isDown, isConnected }: PlainServer): ClusterNodeLine {
+export function plainLine({ address, primary, hidesPrimary, isMyself, isSuspected, isDown, isConnected }: PlainServer): ClusterNodeLine {
+  const isReplica = primary !== undefined || hidesPrimary === true
   return {
     nodeId: idOfAddress(address),
     address,
@@ -29,11 +32,11 @@ export function plainLine({ address, primary, isMyself, isSuspected, isDown, isC
     hostname: '',
     flags: new Set([
       ...(isMyself ? ['myself'] : []),
-      primary === undefined ? 'master' : 'slave',
+      isReplica ? 'slave' : 'master',
       ...(isSuspected === true ? ['s_down'] : []),
       ...(isDown === true ? ['o_down'] : []),
     ]),
-    role: primary === undefined ? 'primary' : 'replica',
+    role: isReplica ? 'replica' : 'primary',
     primaryId: primary && idOfAddress(primary),
     configEpoch: '0',
     linkState: isConnected ? 'connected' : 'disconnected',

@@ -13,15 +13,20 @@ export interface ServerReport {
   readonly isSentinel: boolean
   /** Whom it copies; undefined for a primary. */
   readonly primary: NodeAddress | undefined
+  /** It is a replica, but the user may not ask it for its primary. */
+  readonly hidesPrimary?: boolean
   /** Whether it says that it follows its primary. */
   readonly isLinkUp: boolean
   readonly replicas: readonly { readonly address: NodeAddress; readonly isOnline: boolean }[]
 }
 
-/** Asks a server for INFO, and for ROLE in case the user may not run INFO. @throws ConnectFailure */
+/** Asks a server for INFO, and for ROLE or at last HELLO in case the user may not run INFO. @throws ConnectFailure */
 export async function askServer(connection: WatchConnection): Promise<ServerReport> {
   const [info, role] = await Promise.all([connection.ask('INFO'), connection.askList('ROLE')])
-  return info.ok ? reportOfInfo(parseInfoFields(info.text)) : reportOfRole(role)
+  if (info.ok) return reportOfInfo(parseInfoFields(info.text))
+  if (role.length > 0) return reportOfRole(role)
+  const hello = await connection.askHello()
+  return { runId: '', isSentinel: hello.mode === 'sentinel', primary: undefined, hidesPrimary: hello.role === 'replica', isLinkUp: true, replicas: [] }
 }
 
 export function reportOfInfo(info: Fields): ServerReport {

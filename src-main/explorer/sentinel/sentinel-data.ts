@@ -10,10 +10,12 @@ export interface SentinelGroup {
   readonly primaryId: string
   /** The replica that a running failover has promoted. Sentinels send clients there before they call it the primary. */
   readonly promotedId?: string | undefined
-  /** How many sentinels must agree that the primary is down. */
+  /** How many sentinels must agree that the primary is down. This and the times are 0 if the user may not ask for them. */
   readonly quorum: number
   readonly downAfterMs: number
   readonly failoverTimeoutMs: number
+  /** The user may not ask for the primary's state or for the other sentinels, so a failover shows only once it has promoted a replica. */
+  readonly isPartlyKnown?: true | undefined
   readonly sentinels: readonly Sentinel[]
 }
 

@@ -21,7 +21,7 @@ interface Said {
 /** The groups that sentinels report, by name. A sentinel that was asked at two addresses appears once, at the one that others use. */
 export function sentinelGroups(visits: readonly SentinelVisit[]): SentinelGroup[] {
   return [...reportsByName(visits)].map(([name, said]) => {
-    const { quorum, downAfterMs, failoverTimeoutMs, primary, promoted } = newest(said).group
+    const { quorum, downAfterMs, failoverTimeoutMs, isPartlyKnown, primary, promoted } = newest(said).group
     const others = said.flatMap(({ group }) => group.others)
     const answering = said.map(({ visit, group }): Sentinel => {
       const sentinelId = visit.report?.sentinelId || (others.find(({ address }) => isSame(address, visit.address))?.sentinelId ?? '')
@@ -32,7 +32,7 @@ export function sentinelGroups(visits: readonly SentinelVisit[]): SentinelGroup[
       .filter(({ sentinelId, address }) => !answering.some((one) => one.sentinelId === sentinelId || isSame(one, address)))
       .map((other) => silentOne(other, visits))
     const all = new Map([...silent, ...answering].map((one) => [formatAddress(one), one]))
-    return { name, primaryId: idOfAddress(primary.address), promotedId: promoted && idOfAddress(promoted), quorum, downAfterMs, failoverTimeoutMs, sentinels: [...all.values()].sort(byAddress) }
+    return { name, primaryId: idOfAddress(primary.address), promotedId: promoted && idOfAddress(promoted), quorum, downAfterMs, failoverTimeoutMs, isPartlyKnown, sentinels: [...all.values()].sort(byAddress) }
   })
 }
 

@@ -20,6 +20,7 @@ export interface GroupReport {
   readonly quorum: number
   readonly downAfterMs: number
   readonly failoverTimeoutMs: number
+  readonly isPartlyKnown?: true | undefined
   readonly primary: WatchedServer
   readonly promoted?: NodeAddress | undefined
   readonly replicas: readonly WatchedServer[]
@@ -47,25 +48,47 @@ export interface OtherSentinel {
 /** More than any sentinel watches in practice. Limits what a hostile server can make us read. */
 const MOST_GROUPS = 256
 
-/** Asks a sentinel for everything it knows. Uses the words that all versions understand: MASTERS and SLAVES. @throws ConnectFailure */
-export async function askSentinel(connection: WatchConnection): Promise<SentinelReport> {
-  const [id, masters] = await Promise.all([connection.ask('SENTINEL', 'MYID'), connection.askList('SENTINEL', 'MASTERS')])
+/**
+ * Asks a sentinel for everything that it tells this user. Begins with the words that all versions understand: MASTERS and SLAVES.
+ * @param wantedName the group that the user named, for a sentinel that doesn't list its groups
+ * @throws ConnectFailure
+ */
+export async function askSentinel(connection: WatchConnection, wantedName?: string): Promise<SentinelReport> {
+  const [id, listed] = await Promise.all([connection.ask('SENTINEL', 'MYID'), connection.tryList('SENTINEL', 'MASTERS')])
+  const masters = listed ?? (await Promise.all((await groupNames(connection, wantedName)).map((name) => masterNamed(name, connection))))
   const groups = await Promise.all(masters.slice(0, MOST_GROUPS).map((master) => groupOf(fieldsOf(master), connection)))
   return { sentinelId: id.ok ? visibleText(id.text) : '', groups: groups.filter((group) => group !== undefined) }
+}
+
+/** INFO and ROLE name the groups too. */
+async function groupNames(connection: WatchConnection, wantedName: string | undefined): Promise<string[]> {
+  const [info, [, inRole]] = await Promise.all([connection.ask('INFO', 'sentinel'), connection.askList('ROLE')])
+  const inInfo = [...(info.ok ? info.text : '').matchAll(/^master\d+:name=(.+),status=/gm)].map(([, name]) => name!)
+  return [...new Set([...(wantedName === undefined ? [] : [wantedName]), ...inInfo, ...(Array.isArray(inRole) ? inRole.map(String) : [])])].slice(0, MOST_GROUPS)
+}
+
+/** A row as in SENTINEL MASTERS. Client libraries need no more than its address, so that may be all that the user gets. */
+async function masterNamed(name: string, connection: WatchConnection): Promise<readonly unknown[]> {
+  const row = await connection.tryList('SENTINEL', 'MASTER', name)
+  if (row !== undefined) return row
+  const [ip = '', port] = await connection.askList('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name)
+  return ['name', name, 'ip', ip, 'port', port]
 }
 
 async function groupOf(master: Fields, connection: WatchConnection): Promise<GroupReport | undefined> {
   const name = master.get('name')
   const primary = watchedIn(master, undefined)
   if (name === undefined || primary === undefined) return undefined
-  const [replicas, sentinels] = await Promise.all([connection.askList('SENTINEL', 'SLAVES', name), connection.askList('SENTINEL', 'SENTINELS', name)])
-  const others = sentinels.map(fieldsOf)
+  const [slaves, sentinels] = await Promise.all([connection.tryList('SENTINEL', 'SLAVES', name), connection.tryList('SENTINEL', 'SENTINELS', name)])
+  const replicas = slaves ?? (await connection.askList('SENTINEL', 'REPLICAS', name))
+  const others = (sentinels ?? []).map(fieldsOf)
   const promoted = master.get('failover-state') === 'reconf_slaves' ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted')) : undefined
   return {
     name: visibleText(name),
     quorum: countIn(master, 'quorum'),
     downAfterMs: countIn(master, 'down-after-milliseconds'),
     failoverTimeoutMs: countIn(master, 'failover-timeout'),
+    isPartlyKnown: !master.has('flags') || sentinels === undefined || undefined,
     primary,
     promoted: promoted && addressOf(promoted.get('ip'), promoted.get('port')),
     replicas: replicas.flatMap((replica) => watchedIn(fieldsOf(replica), primary.address) ?? []),

@@ -15,6 +15,8 @@ export interface SentinelWatchOptions {
   readonly connections: WatchConnections
   /** If sentinels have another login. */
   readonly sentinelConnections?: WatchConnections
+  /** The group that the user named. */
+  readonly sentinelGroup?: string | undefined
   /** Called with each event of each sentinel. */
   readonly onSentinelEvent: (note: SentinelNote) => void
 }
@@ -41,7 +43,7 @@ export class SentinelWatch {
 
   constructor(options: SentinelWatchOptions) {
     const { connections, sentinelConnections = connections, onSentinelEvent } = options
-    this.#reports = new LatestAnswers(async (address) => askSentinel(await sentinelConnections.to(address)))
+    this.#reports = new LatestAnswers(async (address) => askSentinel(await sentinelConnections.to(address), options.sentinelGroup))
     this.#hellos = new Subscriptions(connections, HELLO_CHANNEL, ({ text }) => this.#know(senderOfHello(text)))
     this.#events = new Subscriptions(sentinelConnections, '*', ({ from, channel, text }) => {
       if (!ROUTINE.has(channel))

@@ -19,7 +19,7 @@ export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
   const scanned = await job.scan(filter, (keys) => change.apply(keys))
   if (job.isHalted()) return
   // A failover before the last scan is no harm, as that scan sees what came back.
-  if (job.isFlawless) await job.reader.meetPrimaries()
+  if (job.isFlawless) await job.reader.primaryCheck.meetPrimaries()
   const checked = await job.check(filter, scanned)
   job.remarkOnMoves(checked)
   if (checked.shards.some(({ foundCount }) => foundCount > 0)) job.remark({ text: 'A last scan found keys that still match.', isGap: true })

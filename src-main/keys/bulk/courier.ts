@@ -1,12 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { formatAddress } from '../../explorer/address.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import type { RespValue } from '../../engine/resp/reply-value.ts'
 import { displayText } from '../../explorer/display-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { NodeConnection } from '../../explorer/node-connection.ts'
+import { PrimaryCheck } from '../../explorer/reach/primary-check.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
 import { type KeyCommand, PASSING, type Routed, sendRouted } from '../../explorer/reach/routed.ts'
@@ -42,12 +39,6 @@ export interface Delivery {
   readonly answeredAtMs: number
 }
 
-interface Contact {
-  readonly connection: NodeConnection
-  /** Undefined for a user without INFO. */
-  readonly runId: string | undefined
-}
-
 /** A failover takes less with the usual node timeout. Without replicas there is none to wait for. */
 const PATIENCE_MS = { withReplicas: 25_000, without: 3000 }
 const RETRY_MS = 300
@@ -68,16 +59,17 @@ export class Courier {
   readonly reach: Reach
   readonly speed: ScanSpeed
   readonly isHalted: () => boolean
+  /** Covers each node that has answered. */
+  readonly primaryCheck: PrimaryCheck
   /** By shard. It holds across batches, or each of them would wait anew for a node that stays down. */
   readonly #giveUpAtMs = new Map<string | undefined, number>()
-  /** How each node first answered. */
-  readonly #answered = new Map<string, { readonly node: NodeLabel; readonly contact: Promise<Contact | undefined> }>()
   readonly #labels = new WeakMap<NodeAddress, NodeLabel>()
 
   constructor(reach: Reach, speed: ScanSpeed, isHalted: () => boolean) {
     this.reach = reach
     this.speed = speed
     this.isHalted = isHalted
+    this.primaryCheck = new PrimaryCheck(reach)
   }
 
   labelOf(at: NodeAddress | undefined): NodeLabel | undefined {
@@ -108,44 +100,11 @@ export class Courier {
     return deliveries
   }
 
-  get answeredNodes(): NodeLabel[] {
-    return [...this.#answered.values()].map(({ node }) => node)
-  }
-
-  /** Lets `shakenNodes` cover the primaries from now on, also before they get a command. */
-  async meetPrimaries(): Promise<void> {
-    await Promise.all(this.reach.primaries.map(async (node) => {
-      const contact = this.#contact(node)
-      if ((await contact) !== undefined) this.#answered.set(formatAddress(node), { node, contact })
-    }))
-  }
-
-  /** The nodes that have answered and then failed, lost their role or are about to. What they confirmed may be lost. */
-  async shakenNodes(): Promise<NodeLabel[]> {
-    await this.reach.lookNow()
-    // That may have joined a look that had asked the sentinels before the last write.
-    if (this.reach.topology.sentinelGroups !== undefined) await this.reach.lookNow()
-    const shaken = await Promise.all([...this.#answered.values()].map(async ({ node, contact }) => {
-      return this.reach.staysPrimary(node) && (await this.#isSameProcess(node, await contact)) ? [] : [node]
-    }))
-    return shaken.flat()
-  }
-
-  /** A server that closes an idle connection has lost nothing. */
-  async #isSameProcess(node: NodeLabel, first: Contact | undefined): Promise<boolean> {
-    if ((await unlessLost(first?.connection.send(['PING']))) !== undefined) return true
-    return first?.runId !== undefined && first.runId === (await this.#contact(node))?.runId
-  }
-
-  #contact(at: NodeAddress): Promise<Contact | undefined> {
-    return unlessLost(this.reach.sharedTo(at).then(async (connection) => ({ connection, runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id') })))
-  }
-
   #note(routed: readonly Routed[], troubledShards: ReadonlySet<string | undefined>): void {
     for (const at of new Set(routed.filter(({ reply }) => reply.type !== 'error').map((each) => each.at!))) {
       const node = this.labelOf(at)!
       if (!troubledShards.has(node.shard)) this.#giveUpAtMs.delete(node.shard)
-      if (!this.#answered.has(formatAddress(at))) this.#answered.set(formatAddress(at), { node, contact: this.#contact(at) })
+      this.primaryCheck.note(node)
     }
     for (const shard of troubledShards) {
       if (!this.#giveUpAtMs.has(shard)) this.#giveUpAtMs.set(shard, performance.now() + PATIENCE_MS[this.reach.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'])
@@ -173,13 +132,4 @@ function deliveryOf(own: readonly Routed[], before: Delivery | undefined, triedA
   const lost = own.find(({ fate }) => fate === 'lost')?.reply
   const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost.message) : undefined)
   return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, loss, at, isAsked, sentAtMs, answeredAtMs: Date.now() }
-}
-
-export async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {
-  try {
-    return await step
-  } catch (error) {
-    if (error instanceof ConnectFailure) return undefined
-    throw error
-  }
 }

@@ -1,10 +1,12 @@
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../../explorer/address.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { unlessLost } from '../../explorer/connect-failure.ts'
+import { readDatabases } from '../../explorer/reach/databases.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Databases, NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { NodeMemory } from './bulk-data.ts'
-import { type Command, unlessLost } from './courier.ts'
+import type { Command } from './courier.ts'
 import type { Job } from './job.ts'
 
 /** What a node doesn't say is undefined. */
@@ -30,6 +32,8 @@ export function memoryOfPrimaries(reach: Reach): Promise<NodeMemory[]> {
 export class EvictionWatch {
   readonly #job: Job
   readonly #before: readonly Counts[]
+  /** Only if `countsKeys`. A full server evicts from all its databases. */
+  #databases: Databases | undefined
 
   private constructor(job: Job, before: readonly Counts[]) {
     this.#job = job
@@ -38,7 +42,9 @@ export class EvictionWatch {
 
   static async begin(job: Job): Promise<EvictionWatch> {
     const { reach } = job.writer
-    return new EvictionWatch(job, await Promise.all(reach.primaries.map((node) => countsAt(reach, node))))
+    const watch = new EvictionWatch(job, await Promise.all(reach.primaries.map((node) => countsAt(reach, node))))
+    if (watch.countsKeys) watch.#databases = await readDatabases(reach)
+    return watch
   }
 
   /** Without INFO, only the number of keys can show evictions. */
@@ -48,7 +54,7 @@ export class EvictionWatch {
 
   /** @param addedCount by how many keys the job has made the target grow, if `countsKeys` */
   async end(addedCount: number): Promise<void> {
-    const { reach, answeredNodes } = this.#job.writer
+    const { reach, primaryCheck: { nodes: answeredNodes } } = this.#job.writer
     if (reach.isClosed || answeredNodes.length === 0) return
     const nodes = new Map([...this.#before.map(({ node }) => node), ...answeredNodes].map((node) => [formatAddress(node), node]))
     const after = await Promise.all([...nodes.values()].map((node) => countsAt(reach, node)))
@@ -58,7 +64,19 @@ export class EvictionWatch {
     const missingCount = this.countsKeys ? keyCountOf(this.#before) + addedCount - keyCountOf(after) : NaN
     if (Number.isNaN(missingCount)) return this.#job.remark({ text: 'It could not be checked whether the target evicted other keys, since INFO did not tell.', isGap: true })
     this.#job.remark({ text: 'INFO did not tell whether the target evicted other keys, so only their number was compared.', isGap: false })
-    this.#job.findings.add('fewerKeys', undefined, Math.max(0, missingCount))
+    this.#job.findings.add('fewerKeys', undefined, Math.max(0, missingCount) + (await this.#missingElsewhere()))
+  }
+
+  /** By how many keys the target's other databases have shrunk. */
+  async #missingElsewhere(): Promise<number> {
+    const { reach } = this.#job.writer
+    const [before, after] = [this.#databases!, await readDatabases(reach)]
+    if (!before.isCounted || !after.isCounted) {
+      this.#job.remark({ text: 'Without INFO and SELECT it can’t be checked whether the target evicted keys of its other databases.', isGap: true })
+      return 0
+    }
+    const others = before.filled.filter(({ db }) => db !== reach.keyspace.db)
+    return others.reduce((sum, { db, keyCount }) => sum + Math.max(0, keyCount - (after.filled.find((each) => each.db === db)?.keyCount ?? 0)), 0)
   }
 
   /** @returns undefined if nobody knows, as after CONFIG RESETSTAT */

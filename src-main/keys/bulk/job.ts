@@ -125,12 +125,14 @@ export class Job {
 
   remarkOnMoves({ haveSlotsMoved }: WalkProgress): void {
     if (haveSlotsMoved) this.remark({ text: 'Slots were moving, so the scan may have missed keys.', isGap: true })
+    const { kind, barred = [] } = this.options.source.topology
+    if (kind === 'cluster' && barred.includes('CLUSTER NODES')) this.remark({ text: 'Without CLUSTER NODES it can’t be checked whether slots were moving, which can hide keys from a scan.', isGap: true })
   }
 
   /** A primary confirms a write before its replicas have it. */
-  async remarkOnShakenNodes(courier = this.writer): Promise<void> {
+  async remarkOnShakenNodes(courier = this.writer, ifReplaced = 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.'): Promise<void> {
     if (this.isHalted()) return
-    for (const node of await courier.shakenNodes()) this.remark({ text: 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.', node, isGap: true })
+    for (const { node, why } of await courier.primaryCheck.doubts()) this.remark({ text: why === 'replaced' ? ifReplaced : 'No sentinel answered, so it could not be checked whether this server is still the primary.', node, isGap: true })
   }
 
   async #walkOnce(options: Omit<KeyWalkOptions, 'speed'>): Promise<WalkProgress> {

@@ -10,12 +10,11 @@ const LEAST_KEPT_SHARE = 0.9
 
 /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
 export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
-  const [remarkOnSource] = await Promise.all([watchSource(job), job.reader.meetPrimaries()])
+  const [remarkOnSource] = await Promise.all([watchSource(job), job.reader.primaryCheck.meetPrimaries()])
   const scanned = await job.scan(filter, onKeys)
   await remarkOnSource()
   job.remarkOnMoves(scanned)
-  if (job.isHalted()) return
-  for (const node of await job.reader.shakenNodes()) job.remark({ text: 'This primary failed or was replaced while it was read, so keys that it lost then are missing.', node, isGap: true })
+  await job.remarkOnShakenNodes(job.reader, 'This primary failed or was replaced while it was read, so keys that it lost then are missing.')
 }
 
 /** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after. */
@@ -36,8 +35,8 @@ async function watchSource(job: Job): Promise<() => Promise<void>> {
   }
 }
 
-function replicaGaps({ node, isHiddenReplica, replication }: SourceState, { replication: now }: SourceState): string[] {
-  if (isHiddenReplica || (node.role === 'replica' && replication === undefined)) return ['This server is a replica, and without INFO it can’t be checked whether it has its primary’s keys.']
+function replicaGaps({ node, replication }: SourceState, { replication: now }: SourceState): string[] {
+  if (node.role === 'replica' && replication === undefined) return ['This server is a replica, and without INFO it can’t be checked whether it has its primary’s keys.']
   if (node.role !== 'replica' || replication?.link === undefined) return []
   if (replication.link.state !== 'connected' && replication.link.downSeconds === undefined) return ['This replica has never finished a sync with its primary, so keys may be missing.']
   return now === undefined || [now.historyId, now.earlier?.historyId].includes(replication.historyId) ? [] : ['This replica took other data from a primary while it was read, so keys may be missing.']

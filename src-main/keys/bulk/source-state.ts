@@ -1,7 +1,6 @@
 import { asciiLower } from '../../engine/ascii.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import { fieldMap } from '../../explorer/key-spec.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { ReplicationFacts } from '../../explorer/replication/replication-data.ts'
@@ -19,8 +18,6 @@ export interface SourceState {
   /** How often each of those commands has run. */
   readonly wipeCounts: ReadonlyMap<string, number> | undefined
   readonly replication: ReplicationFacts | undefined
-  /** A replica that looks like a primary, since the user may run neither INFO nor ROLE. */
-  readonly isHiddenReplica: boolean
 }
 
 /** @returns undefined if the node doesn't answer */
@@ -33,14 +30,5 @@ export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceStat
   return {
     node, replication, keyCount: wholeIn(replyBytes(size)), evictedCount: wholeIn(info.get('evicted_keys')),
     wipeCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(WIPING.map((name) => [name, callsOf(name)])),
-    isHiddenReplica: await isHiddenReplica(reach, node),
   }
-}
-
-/** Every user may send HELLO, which tells the role but not the primary. */
-export async function isHiddenReplica(reach: Reach, node: NodeLabel): Promise<boolean> {
-  const known = reach.topology.nodes.find(({ nodeId }) => nodeId === node.nodeId)
-  if (reach.topology.kind !== 'standalone' || known?.answers === false || known?.replication !== undefined) return false
-  const [hello] = await ask(reach, node, [['HELLO']])
-  return hello !== undefined && replyBytes(fieldMap(hello).get('role')) === 'replica'
 }

@@ -6,14 +6,11 @@ import { exportKeys } from './export-keys.ts'
 import { importKeys, refuseUnreadable } from './import-keys.ts'
 import type { Job, JobOptions } from './job.ts'
 import { isSameKeyspace } from './same-keyspace.ts'
-import { isHiddenReplica } from './source-state.ts'
 import type { Spool } from './spool.ts'
 import { BulkRefusal } from './trouble.ts'
 
 /** Prepares the work of an order. What stands against it is said now, before there is a job. @throws BulkRefusal */
 export async function workOf({ order, source, target }: JobOptions, takeSpool: () => Spool): Promise<(job: Job) => Promise<void>> {
-  const [primary] = target?.primaries ?? []
-  if (primary !== undefined && (await isHiddenReplica(target!, primary))) throw new BulkRefusal('this server is a replica, and this user may not ask it for its primary; connect to the primary')
   switch (order.kind) {
     case 'delete':
       return (job) => deleteKeys(job, order.filter)

@@ -107,8 +107,9 @@ export type Edit =
   | { readonly kind: 'delete' }
 
 /**
- * After `changed`, `exists` and `gone`, nothing was written. `unknown`: the answer was lost. `both`: a rename has made its copy, but
- * has left the old key. The last two are for users who may run neither scripts nor transactions. `raced`: the key changed between the
- * check and the write. `partial`: of several writes, only the first is known to have run.
+ * After `changed`, `exists` and `gone`, nothing was written. `unknown`: the answer was lost. `unconfirmed`: it was written, but to a
+ * server that may no longer be the primary. `both`: a rename has made its copy, but has left the old key. The last two are for users
+ * who may run neither scripts nor transactions. `raced`: the key changed between the check and the write. `partial`: of several writes,
+ * only the first is known to have run.
  */
-export type EditOutcome = 'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'both' | 'raced' | 'partial'
+export type EditOutcome = 'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'unconfirmed' | 'both' | 'raced' | 'partial'

@@ -2,6 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import type { RespValue } from '../../engine/resp/reply-value.ts'
 import { textFromBytes } from '../../engine/text.ts'
+import { askClusterNodes } from '../../explorer/cluster-nodes-substitute.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import { inTurns } from '../../explorer/in-turns.ts'
 import { preferredEndpointType, withPreferredEndpoints } from '../../explorer/preferred-endpoints.ts'
@@ -28,7 +29,7 @@ export class BroadcastRefusal extends Error {
 
 /** Lists the nodes for a target, as the prompt's node sees the cluster. @throws BroadcastRefusal, ConnectFailure */
 export async function listTargetNodes(link: TerminalLink, target: Target): Promise<TargetNode[]> {
-  const reply = await link.ask(['CLUSTER', 'NODES'])
+  const reply = await askClusterNodes((args) => link.ask(args), link.address)
   if (reply.type === 'error') throw new BroadcastRefusal(`Cannot list the nodes of the cluster: ${safeLine(textFromBytes(reply.message))}`)
   const slots = await link.ask(['CLUSTER', 'SLOTS'])
   const targets = targetNodesIn(textFromBytes(replyBytes(reply) ?? ''), link.address, target, (lines) => withPreferredEndpoints(lines, preferredEndpointType(slots, lines), link.address))

@@ -1,8 +1,8 @@
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { textFromBytes } from '../../engine/text.ts'
+import { askClusterNodes, isClusterHello } from '../../explorer/cluster-nodes-substitute.ts'
 import { parseClusterNodes } from '../../explorer/cluster-nodes-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { fieldMap } from '../../explorer/key-spec.ts'
 import { preferredEndpointType, withPreferredEndpoints } from '../../explorer/preferred-endpoints.ts'
 import { ToolFailure, type ToolRun } from './tool.ts'
 
@@ -26,7 +26,7 @@ export async function toolNodes({ client, options }: ToolRun): Promise<ToolNodes
   }
   const info = replyBytes(await connection.send(['INFO', 'cluster']))
   if (info?.includes('cluster_enabled:1') === false) return alone
-  const nodes = await connection.send(['CLUSTER', 'NODES'])
+  const nodes = await askClusterNodes((args) => connection.send(args), seed)
   if (nodes.type === 'error') {
     // A user who may send neither learns from HELLO what kind of server this is.
     if (info === undefined && !isClusterHello(await connection.send(['HELLO']))) return alone
@@ -41,10 +41,6 @@ export async function toolNodes({ client, options }: ToolRun): Promise<ToolNodes
   if (primaries.length === 0) return alone
   primaries.sort((a, b) => rankOf(a) - rankOf(b))
   return { addresses: primaries.map((line) => (line === myself ? seed : line.address)), layout: primaries.map(({ slotRanges }) => slotRanges.join()).join(' ') }
-}
-
-function isClusterHello(reply: RespValue): boolean {
-  return replyBytes(fieldMap(reply).get('mode')) === 'cluster'
 }
 
 /** Primaries are read one after the other, so a key that moves meanwhile may be seen twice or never. @returns whether it warned */

@@ -36,9 +36,9 @@
   // The start time does not matter while the cluster is down.
   const readyMs = $derived(topology.state !== 'ok' ? undefined : sandbox?.readyMs)
   const former = $derived(new Set(topology.shards.flatMap(({ formerPrimaryIds = [] }) => formerPrimaryIds)))
-  const sentinelFacts = $derived((topology.sentinelGroups ?? []).map(({ name, quorum, sentinels }, _, groups) => {
+  const sentinelFacts = $derived((topology.sentinelGroups ?? []).map(({ name, quorum, sentinels, isPartlyKnown }, _, groups) => {
     const { mode } = app.messages.sentinels
-    return { name: groups.length === 1 ? mode : `${mode}: ${name}`, value: app.messages.replication.quorum(quorum, sentinels.length), valueTerm: 'quorum' as const }
+    return { name: groups.length === 1 ? mode : `${mode}: ${name}`, value: isPartlyKnown ? app.messages.replication.quorumUnknown : app.messages.replication.quorum(quorum, sentinels.length), valueTerm: 'quorum' as const }
   }))
   const follows = $derived(app.connections.addressOf(connection.connectionId).keyspace.group)
   const facts = $derived<Fact[]>([

@@ -45,7 +45,7 @@
 
   async function rename() {
     const result = await open.edit({ kind: 'rename', to: newName })
-    if (result.outcome === 'both' || result.outcome === 'unknown') app.keys.outdate()
+    if (['both', 'unknown', 'unconfirmed'].includes(result.outcome)) app.keys.outdate()
     return result
   }
 </script>

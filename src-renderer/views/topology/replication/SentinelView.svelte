@@ -39,10 +39,10 @@
 
 <div class="scroll" aria-label={text.label} role="region" data-testid="sentinel-view">
   {#each groups as group (group.name)}
-    {@const trouble = troubleOf(group)}
+    {@const trouble = group.isPartlyKnown ? undefined : troubleOf(group)}
     <section>
       <h3>{text.group(group.name, primaryOf(group))}</h3>
-      <p><WithTerms text={text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))} /></p>
+      <p><WithTerms text={group.isPartlyKnown ? text.partlyKnown : text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))} /></p>
       {#if trouble !== undefined}<p class="trouble" role="status" data-testid="no-quorum">{trouble}</p>{/if}
       <SentinelTable {group} {topology} />
       <FailoverSteps story={latestFailover(entries, group.name)} />

@@ -45,9 +45,9 @@
   {/each}
   <span
     class="faint"
-    title={text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))}
+    title={group.isPartlyKnown ? text.partlyKnown : text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))}
   >
-    {app.messages.replication.quorum(group.quorum, group.sentinels.length)}
+    {group.isPartlyKnown ? app.messages.replication.quorumUnknown : app.messages.replication.quorum(group.quorum, group.sentinels.length)}
   </span>
 </div>
 
