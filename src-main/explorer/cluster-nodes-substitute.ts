@@ -31,8 +31,7 @@ export async function askClusterNodes(send: Send, asked: NodeAddress): Promise<R
 /** @param refusal the error that CLUSTER NODES got @returns undefined if this is no cluster, or it lists no node to this user @throws ConnectFailure */
 export async function substituteClusterNodes(refusal: string, send: Send, asked: NodeAddress): Promise<string | undefined> {
   if (!/^(NOPERM|ERR unknown subcommand)/i.test(refusal) || !isClusterHello(await send(['HELLO']))) return undefined
-  const inShards = membersOfShards(await send(['CLUSTER', 'SHARDS']), asked)
-  const members = inShards.length > 0 ? inShards : membersOfSlots(await send(['CLUSTER', 'SLOTS']))
+  const members = joined(membersOfShards(await send(['CLUSTER', 'SHARDS']), asked), membersOfSlots(await send(['CLUSTER', 'SLOTS'])))
   if (members.length === 0) return undefined
   const myId = textOf(await send(['CLUSTER', 'MYID']))
   return members.map((member) => lineOf(member, myId, asked)).join('')
@@ -42,6 +41,14 @@ export function isClusterHello(reply: RespValue): boolean {
   return replyBytes(fieldMap(reply).get('mode')) === 'cluster'
 }
 
+/** SHARDS lists all nodes and their health, but only SLOTS says which of two primaries in a shard has the slots. */
+function joined(inShards: readonly Member[], inSlots: readonly Member[]): readonly Member[] {
+  if (inSlots.length === 0) return inShards
+  const members = new Map<string, Member>(inShards.map((member) => [member.nodeId, { ...member, slotRanges: [] }]))
+  for (const member of inSlots) members.set(member.nodeId, { ...member, hasFailed: members.get(member.nodeId)?.hasFailed ?? false })
+  return [...members.values()]
+}
+
 function membersOfShards(reply: RespValue, asked: NodeAddress): Member[] {
   const shards = (replyItems(reply) ?? []).map(fieldMap).map((shard) => ({ slots: (replyItems(shard.get('slots')) ?? []).map(textOf), nodes: (replyItems(shard.get('nodes')) ?? []).map(fieldMap) }))
   const isOverTls = shards.some(({ nodes }) => nodes.some((node) => Number(textOf(node.get('tls-port'))) === asked.port))
@@ -49,10 +56,10 @@ function membersOfShards(reply: RespValue, asked: NodeAddress): Member[] {
     const members = nodes.map((node) => ({
       nodeId: textOf(node.get('id')), ip: textOf(node.get('ip')), hostname: textOf(node.get('hostname')),
       port: Number(textOf(node.get(isOverTls ? 'tls-port' : 'port') ?? node.get('tls-port') ?? node.get('port'))),
-      isPrimary: textOf(node.get('role')) === 'master', hasFailed: textOf(node.get('health')).startsWith('fail'),
+      isPrimary: textOf(node.get('role')) === 'master', hasFailed: textOf(node.get('health')).startsWith('fail'), offset: Number(textOf(node.get('replication-offset'))),
     }))
-    // After a failover, the failed primary is listed beside its successor.
-    const owner = members.find(({ isPrimary, hasFailed }) => isPrimary && !hasFailed) ?? members.find(({ isPrimary }) => isPrimary)
+    // After a failover, the former primary is listed beside its successor, which has got further.
+    const [owner] = members.filter(({ isPrimary }) => isPrimary).sort((a, b) => Number(a.hasFailed) - Number(b.hasFailed) || b.offset - a.offset)
     const slotRanges = slots.flatMap((first, at) => (at % 2 === 0 ? [`${first}-${slots[at + 1]}`] : []))
     return members.map((member) => ({ ...member, primaryId: member.isPrimary ? undefined : owner?.nodeId, slotRanges: member === owner ? slotRanges : [] }))
   })

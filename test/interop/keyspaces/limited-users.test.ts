@@ -80,7 +80,7 @@ describe.skipIf(isKindMissing(KIND, 'failovers and users with few rights'))('key
       const { primary, replica, port, logins } = await group(rules)
       const id = await connect(port, { ...logins, sentinelGroup: 'shop' })
       expect(await edit(id, 'before')).toBe('done')
-      await primary.call('client', 'pause', 9000, 'write')
+      await primary.call('client', 'pause', 25_000, 'write')
       const edits = Promise.all([edit(id, 'new'), edit(id, 'k:0', { kind: 'delete' }), edit(id, 'k:1', { kind: 'rename', to: 'moved' }), edit(id, 'k:2', { kind: 'expire', ttlMs: 100_000 })])
       await until('the edits wait', async () => /flags=b.*cmd=(eval|unlink|renamenx|pexpire)/.test(await primary.text('client', 'list')))
       await failOver(port, 'shop', replica)
@@ -158,12 +158,24 @@ describe.skipIf(isKindMissing(KIND, 'failovers and users with few rights'))('key
       await allow(nodes, `+@read +@write +cluster|${command}`)
       const connectionId = await connect(first.port, APP)
       const job = await run(connectionId, exportAll())
-      expect([job.total.done, ...verdictOf(job)]).toEqual([7, 'incomplete', containing('Without CLUSTER NODES')])
+      expect([job.total.done, job.state, job.remarks.filter(({ isGap }) => isGap)]).toMatchObject([7, 'incomplete', [{ text: containing('Without CLUSTER NODES') }]])
       expect([await edit(connectionId, '{a}new'), await second.call('getdel', '{a}new')]).toEqual(['done', 'v'])
       await typed(connectionId, 'get {a}0', 'in 0')
       const login = ['-p', first.port, '--user', APP.username, '-a', APP.password]
       const [scan, replicas] = await Promise.all([cli(...login, '--scan'), cli(...login, ':replicas', 'dbsize')])
       expect([scan.stdout.trim().split('\n').length, replicas.stdout]).toEqual([7, containing(String(replica.port))])
+    })
+
+    it('are followed through a failover without CLUSTER NODES', async () => {
+      const [first, second, replica] = nodes
+      await allow(nodes, '+@read +@write +cluster|slots +cluster|shards')
+      const connectionId = await connect(first.port, APP)
+      // So that no node calls the former primary failed, and CLUSTER SHARDS lists two.
+      await Promise.all(nodes.map((node) => node.call('config', 'set', 'cluster-node-timeout', 100_000)))
+      await second.crash()
+      await replica.call('cluster', 'failover', 'takeover')
+      await until('an edit reaches the new primary', async () => (await edit(connectionId, '{a}later')) === 'done', 30_000)
+      expect([await replica.call('get', '{a}later'), (await run(connectionId, exportAll())).total.done]).toEqual(['v', 8])
     })
   })
 
