@@ -95,6 +95,7 @@ describe('what is not understood is never passed as right', () => {
   it.each([
     ['services: { a: { image: acme/redis-ha } }', 'unknown-image'],
     ['services: { a: { image: my-own } }', 'unknown-image'],
+    ['services: { a: { image: alpine, command: /own, ports: [26379] } }', 'unknown-command'],
     ['services: { a: { build: ../elsewhere } }', 'missing-file'],
     ['include: [more.yaml]\nservices: {}', 'unread-part'],
     ['apiVersion: acme/v1\nkind: RedisCluster', 'operator'],

@@ -69,8 +69,8 @@ export function followContainer(deployment: Deployment, container: Container): M
 /** @param isUnseen whether nothing is known of what it runs */
 function seemsServer({ name, image, place, isSuspect }: Container, isUnseen: boolean): boolean {
   if (isSuspect || soundsLikeServer(image.name.replace(/^.*\/(?=.*\/)/, ''))) return true
-  if (!isUnseen || WELL_KNOWN.test(image.name) || image.name.includes('proxy')) return false
-  return isUnknown(image.name) || soundsLikeServer(name.replace(/^.*\//, '')) || place.published.some(({ port }) => USUAL_PORTS.includes(port))
+  if (WELL_KNOWN.test(image.name) || image.name.includes('proxy')) return false
+  return place.published.some(({ port }) => USUAL_PORTS.includes(port)) || (isUnseen && (isUnknown(image.name) || soundsLikeServer(name.replace(/^.*\//, ''))))
 }
 
 function machineOf(deployment: Deployment, container: Container): Machine {
