@@ -236,7 +236,7 @@ export class NodeConnection {
   private async applyGuard(timeoutMs: number): Promise<void> {
     const { guard } = this
     if (guard === undefined) return
-    if (guard.isOn) await guard.learn(this.address, (args) => this.send(args, timeoutMs))
+    if (guard.isOn) await guard.learnAnew(this.address, (args) => this.send(args, timeoutMs))
     // A running command or an open transaction might still write.
     this.onClosed(guard.onTurnedOn(() => this.fail(new ConnectFailure('lost', this.address, READ_ONLY_NOW))))
   }

@@ -37,6 +37,7 @@ const OF_JOBS: readonly Rule[] = [
   ...COUNTED.map(([start, words]): Rule => [new RegExp(`^${start}.*: ([\\d,]+)\\.$`), (count) => `${words}：${count}。`]),
   [/^It could not be checked whether the target evicted.*$/, 'INFO 没有给出信息，无法检查目标是否淘汰了其他键。'],
   [/^INFO did not tell whether the target evicted.*$/, 'INFO 没有给出目标是否淘汰了其他键，因此只比较了键的数量。'],
+  [/^Of the keys that were read back early.*$/, '提前复查过的键在结束时只抽查了一部分，因此丢失的可能更多。'],
   [/^These columns were ignored: (.+)$/, (names) => `以下列被忽略：${names}`],
   [/^The file does not say when it was made.*$/, '文件没有记录生成时间，因此无法从现在起重新计算过期时间。'],
   [/^This primary was not scanned to its end.*$/, '这个主节点没有扫描完，上面可能还有这样的键。'],

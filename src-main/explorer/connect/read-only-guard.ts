@@ -1,5 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../address.ts'
 import { CommandTable } from '../command-table.ts'
 import type { NodeAddress } from '../hop-trace.ts'
@@ -12,6 +12,8 @@ import { refusalOf } from './command-effect.ts'
 export class ReadOnlyGuard {
   #on: boolean
   readonly #tables = new Map<string, CommandTable>()
+  /** What each node said to COMMAND COUNT when its table was read. */
+  readonly #counts = new Map<string, Bytes | undefined>()
   readonly #listeners = new Set<() => void>()
 
   constructor(on: boolean) {
@@ -33,9 +35,15 @@ export class ReadOnlyGuard {
   /** Reads a node's command table, once. While the server refuses COMMAND (before AUTH, say), only commands that need no table may be sent. */
   async learn(address: NodeAddress, ask: (args: readonly Bytes[]) => Promise<RespValue>): Promise<void> {
     const key = formatAddress(address)
-    if (this.#tables.has(key)) return
-    const table = CommandTable.fromReply(await ask(['COMMAND']))
-    if (table.size > 0) this.#tables.set(key, table)
+    if (!this.#tables.has(key)) await this.#read(key, ask)
+  }
+
+  /** For each new connection, as the server may have been upgraded since its table was read. */
+  async learnAnew(address: NodeAddress, ask: (args: readonly Bytes[]) => Promise<RespValue>): Promise<void> {
+    const key = formatAddress(address)
+    const count = replyBytes(await ask(['COMMAND', 'COUNT']))
+    if (count !== undefined && count === this.#counts.get(key)) return
+    if (await this.#read(key, ask)) this.#counts.set(key, count)
   }
 
   /** Why a command must not be sent to a node now; undefined if it may. */
@@ -47,5 +55,11 @@ export class ReadOnlyGuard {
   onTurnedOn(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
+  }
+
+  async #read(key: string, ask: (args: readonly Bytes[]) => Promise<RespValue>): Promise<boolean> {
+    const table = CommandTable.fromReply(await ask(['COMMAND']))
+    if (table.size > 0) this.#tables.set(key, table)
+    return table.size > 0
   }
 }

@@ -16,7 +16,7 @@ const NO_DUMPS = /^(?:NOPERM|ERR unknown command).*\b(dump|restore)\b/i
 
 /** @param isSamePlace whether the copies go to the servers that are scanned */
 export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean): Promise<void> {
-  await withCheckedWrites(job, order.replaces, async (writer, check) => {
+  await withCheckedWrites(job, { replaces: order.replaces, tellsNew: isSamePlace }, async (writer, check) => {
     const reader = new KeyReader(job.reader)
     const copy = new Copy(job, order, isSamePlace, { reader, writer, check })
     await scanToRead(job, order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close())
@@ -34,6 +34,8 @@ class Copy {
   readonly #isSamePlace: boolean
   /** Keys that may be copies of keys that are still being worked on. */
   readonly #doubtful: (readonly [Bytes, NodeLabel])[] = []
+  /** Keys of the source that a copy has replaced. They were there before, so they are not this job's own. */
+  readonly #replaced = new Set<Bytes>()
   #usesDumps = true
 
   constructor(job: Job, { oldPrefix, newPrefix }: CopyOrder, isSamePlace: boolean, { reader, writer, check }: { reader: KeyReader; writer: KeyWriter; check: WriteCheck }) {
@@ -55,7 +57,7 @@ class Copy {
     })
     const refused: Bytes[] = []
     const asDump = this.#usesDumps
-    const record = (key: Bytes, result: WriteResult): void => this.#check.record({ key, node }, result)
+    const record = (key: Bytes, result: WriteResult): void => this.#record(key, node, result)
     await this.#reader.read(keys, this.#sink((key, result) => (asDump && refusesDumps(result) ? void refused.push(key) : record(key, result))), { asDump, foundAt: node })
     if (refused.length > 0) {
       this.#usesDumps = false
@@ -69,12 +71,17 @@ class Copy {
     for (const [key, node] of this.#doubtful.splice(0)) this.#leaveOut(key, node)
   }
 
+  #record(key: Bytes, node: NodeLabel, result: WriteResult): void {
+    if (this.#isSamePlace && result.written?.isNew === false && !this.#job.ledger.hasForgotten) this.#replaced.add(result.written.key)
+    this.#check.record({ key, node }, result)
+  }
+
   /** A copy that this job has just made is not worth a line in the report. */
   #leaveOut(key: Bytes, node: NodeLabel): void {
     const { ledger, findings } = this.#job
     const original = this.#isSamePlace && key.startsWith(this.#newPrefix) ? ledger.stateOf(this.#oldPrefix + key.slice(this.#newPrefix.length)) : undefined
     if (original === 'taken') return void this.#doubtful.push([key, node])
-    if (original === 'done' || original === 'unknown' || !ledger.take(key)) return
+    if ((original === 'done' && !this.#replaced.has(key)) || original === 'unknown' || !ledger.take(key)) return
     ledger.record(key, node, { outcome: 'skipped', reason: this.#whyNot(key) })
     findings.add('unfitNames', key)
   }

@@ -2,24 +2,44 @@ import { createHash } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { Value } from './piece.ts'
 
+const MOST_EXPIRING_FIELDS = 1_000_000
+/** An expiry is worked out when its reply has arrived, so it is a little late. */
+const EXPIRY_SLACK_MS = 1000
+
 /** Tells whether two readings of a value found the same, however each was cut into pieces, and in whatever order a scan gave the members. */
 export class Digest {
   #sum = 0n
   /** Counts the parts of a string and the items of a list, whose order matters. */
   #position = 0
+  /** When each field that can expire does so, by its hash. */
+  readonly #expiring = new Map<bigint, number>()
+
+  get hasExpiringFields(): boolean {
+    return this.#expiring.size > 0
+  }
 
   add(value: Value): void {
     if ('bytes' in value) this.#addElement(String(this.#position++), value.bytes)
     else if ('members' in value) for (const member of value.members) this.#addElement(value.form === 'list' ? String(this.#position++) : '', member)
     else if (value.form === 'zset') for (const [member, score] of value.scored) this.#addElement(score, member)
-    else if (value.form === 'hash') for (const [name, content] of value.fields) this.#addElement(name, content)
+    else if (value.form === 'hash') for (const [name, content, expiresAtMs] of value.fields) this.#addElement(name, content, expiresAtMs)
   }
 
-  equals(other: Digest): boolean {
-    return this.#sum === other.#sum
+  /** A field that has expired since this reading is no change. */
+  equals(later: Digest): boolean {
+    const dueMs = Date.now() + EXPIRY_SLACK_MS
+    const isKept = ([hash, expiresAtMs]: [bigint, number]): boolean => later.#expiring.has(hash) || expiresAtMs <= dueMs
+    if (this.#expiring.size >= MOST_EXPIRING_FIELDS) return this.#total === later.#total
+    return this.#sum === later.#sum && [...this.#expiring].every(isKept) && [...later.#expiring.keys()].every((hash) => this.#expiring.has(hash))
   }
 
-  #addElement(label: Bytes, content: Bytes): void {
-    this.#sum += createHash('sha256').update(`${label.length}:${label}`, 'latin1').update(content, 'latin1').digest().readBigUInt64BE()
+  get #total(): bigint {
+    return [...this.#expiring.keys()].reduce((sum, hash) => sum + hash, this.#sum)
+  }
+
+  #addElement(label: Bytes, content: Bytes, expiresAtMs?: number): void {
+    const hash = createHash('sha256').update(`${label.length}:${label}`, 'latin1').update(content, 'latin1').digest().readBigUInt64BE()
+    if (expiresAtMs === undefined || this.#expiring.size >= MOST_EXPIRING_FIELDS) this.#sum += hash
+    else this.#expiring.set(hash, expiresAtMs)
   }
 }

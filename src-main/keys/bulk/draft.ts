@@ -3,7 +3,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import type { Delivery, Errand, TimedCommand } from './courier.ts'
+import type { Command, Delivery, Errand, TimedCommand } from './courier.ts'
 import { fillCommands, lossesWithout, type StreamFeature } from './fill-commands.ts'
 import { type Loss, unreadParts } from './findings.ts'
 import { fieldExpiriesOf, type Piece, type Value } from './piece.ts'
@@ -31,6 +31,11 @@ export function expiryCommand(key: Bytes, expiresAtMs: number | undefined): Time
   return expiresAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, { untilMs: expiresAtMs }]
 }
 
+/** Deletes a draft with the one command that each draft needs anyway. */
+export function clearCommand(name: Bytes): Command {
+  return ['PEXPIRE', name, '0']
+}
+
 /** A key that is being built under another name. */
 export class Draft implements Extent {
   readonly name: Bytes
@@ -52,7 +57,7 @@ export class Draft implements Extent {
   errandFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): Errand {
     const value = this.#withoutExpiredFields(piece.value)
     const measure = [LENGTH_COMMANDS.get(value.form) ?? 'EXISTS', this.name]
-    const commands = [...(piece.part === 1 ? [['DEL', this.name]] : []), ...fillCommands(this.name, value, lacking), ...this.#trialFor(piece), ['PEXPIRE', this.name, DRAFT_TTL_MS], measure]
+    const commands = [...(piece.part === 1 ? [clearCommand(this.name)] : []), ...fillCommands(this.name, value, lacking), ...this.#trialFor(piece), ['PEXPIRE', this.name, DRAFT_TTL_MS], measure]
     this.#sent = { value, commands }
     this.losses.push(...unreadParts(value), ...lossesWithout(lacking, value))
     return { key: this.name, commands, isOnce: piece.part > 1 }

@@ -5,7 +5,7 @@ import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../explorer/csv-text.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import type { ExportFile } from './export-file.ts'
-import { CSV_COLUMNS, CSV_NOTES, FORMAT_NAME, FORMAT_VERSION } from './file-item.ts'
+import { CSV_COLUMNS, CSV_LEFT_OUT, CSV_NOTES, FORMAT_NAME, FORMAT_VERSION } from './file-item.ts'
 import { unreadParts } from './findings.ts'
 import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
@@ -91,7 +91,7 @@ function tableSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
     const rows = keys.map((each) => ({ ...each, cell: 'value' in each ? cellOf(each) : undefined }))
     await file.write([rows.map(({ key, type, expiresAtMs, cell }) => {
       const ttlS = expiresAtMs === undefined ? undefined : Math.max(1, Math.ceil((expiresAtMs - Date.now()) / 1000))
-      return csvLine([{ bytes: key }, { bytes: type }, ttlS, cell, options.source.topology.kind === 'cluster' ? keySlot(key) : undefined, formatAddress(node), cell === undefined ? CSV_NOTES.tooLarge : undefined])
+      return csvLine([{ bytes: key }, { bytes: type }, ttlS, cell ?? CSV_LEFT_OUT, options.source.topology.kind === 'cluster' ? keySlot(key) : undefined, formatAddress(node), cell === undefined ? CSV_NOTES.tooLarge : undefined])
     }).join('')])
     for (const each of keys) if ('value' in each) noteLosses(job, each)
     for (const { key, cell } of rows) ledger.record(key, node, cell === undefined ? { outcome: 'failed', reason: TOO_LARGE } : { outcome: 'done' })

@@ -6,6 +6,8 @@ export const FORMAT_NAME = 'slotscope-keys'
 export const FORMAT_VERSION = 1
 export const CSV_COLUMNS = ['key', 'type', 'ttl', 'value', 'slot', 'node', 'note'] as const
 export const CSV_NOTES = { tooLarge: 'Too large for a cell', incomplete: 'This export is incomplete' } as const
+/** Stands in the cell of a value that is too large, so that its row can't pass for an empty string, whichever columns are removed. */
+export const CSV_LEFT_OUT = '[Slotscope left out this value: too large for a cell]'
 
 /** What a line of a file turns out to be. A `flaw` shows that keys are missing in the file. */
 export type FileItem =

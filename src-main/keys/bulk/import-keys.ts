@@ -29,7 +29,7 @@ export async function importKeys(job: Job, spool: Spool, replaces: boolean): Pro
   try {
     // A file may turn out unreadable in its last line, and must then not be half imported.
     if (!spool.isReadable) for await (const _ of itemsOfFile(spool.chunks())) if (job.isHalted()) return
-    await withCheckedWrites(job, replaces, (writer, check) => writeFile(job, spool, new Intake(job, writer, check)))
+    await withCheckedWrites(job, { replaces }, (writer, check) => writeFile(job, spool, new Intake(job, writer, check)))
   } finally {
     await spool.close()
   }

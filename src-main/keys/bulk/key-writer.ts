@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../../explorer/address.ts'
 import { type Courier, type Delivery, type Errand, undone } from './courier.ts'
-import { Draft, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
+import { clearCommand, Draft, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
 import { hasExpired, type Piece, type Value } from './piece.ts'
@@ -43,6 +43,8 @@ export interface Arrival {
 interface Write {
   piece: Piece
   draft?: Draft
+  /** RENAME needs one ACL pattern that lets the draft be both read and written. COPY doesn't, but leaves the draft behind. */
+  isCopied?: boolean
   result?: WriteResult | undefined
 }
 
@@ -57,6 +59,8 @@ export class KeyWriter {
   readonly #names = new DraftNames()
   /** By node and feature. */
   readonly #isLacking = new Map<string, boolean>()
+  /** By node: why it lets no draft expire. */
+  readonly #expiryRefusals = new Map<string | undefined, string | undefined>()
   #draftsBeside = false
 
   /** @param tellsNew whether to ask if a key exists before it is replaced */
@@ -94,7 +98,8 @@ export class KeyWriter {
   }
 
   /** A draft that went unanswered is a plain failure, for the key itself was not touched. */
-  async #fill(writes: readonly Write[]): Promise<void> {
+  async #fill(all: readonly Write[]): Promise<void> {
+    const writes = await this.#thoseThatCanExpire(all)
     const isBeside = this.#draftsBeside
     const errands: Errand[] = []
     for (const write of writes) {
@@ -113,6 +118,21 @@ export class KeyWriter {
     if (isBeside || forbidden.length === 0) return
     this.#draftsBeside = true
     await this.#fill(forbidden)
+  }
+
+  /** A draft that can't expire would stay for ever, so it is not begun. */
+  async #thoseThatCanExpire(writes: readonly Write[]): Promise<Write[]> {
+    for (const write of writes.filter(({ piece }) => piece.part === 1)) {
+      const owner = this.#courier.reach.ownerOf(write.piece.key)
+      if (!this.#expiryRefusals.has(owner?.nodeId)) {
+        const name = this.#names.apartFrom(write.piece.key)
+        const { failure } = (await this.#courier.deliver([{ key: name, commands: [clearCommand(name)] }]))[0]!
+        this.#expiryRefusals.set(owner?.nodeId, isUnavailable(failure) ? failure : undefined)
+      }
+      const reason = this.#expiryRefusals.get(owner?.nodeId)
+      write.result = reason === undefined ? undefined : { outcome: 'failed', reason, at: owner }
+    }
+    return writes.filter(({ result }) => result === undefined)
   }
 
   /** Asks each node once, as a cluster may have several versions. */
@@ -139,6 +159,12 @@ export class KeyWriter {
     due.forEach((write, index) => (write.result = resultOf(write, deliveries[index]!, !this.#replaces || replyBytes(existing[index]?.replies[0]) === '0')))
     const late = due.filter(({ piece, result }, index) => result!.outcome === 'done' && piece.expiresAtMs !== undefined && wasHeldUp(deliveries[index]!))
     await this.#setAgain(late.map(({ piece: { key, expiresAtMs } }) => ({ key, commands: [expiryCommand(key, expiresAtMs)] })))
+    await this.#publishByCopy(due.filter(({ draft, isCopied, result }) => draft !== undefined && isCopied !== true && result!.outcome === 'failed' && (FORBIDDEN_KEY.test(result!.reason ?? '') || isUnavailable(result!.reason))))
+  }
+
+  async #publishByCopy(writes: readonly Write[]): Promise<void> {
+    for (const write of writes) Object.assign(write, { isCopied: true, result: undefined })
+    if (writes.length > 0) await this.#publish(writes)
   }
 
   /** A TTL counts from when the node runs the command, so one that waited there, as in CLIENT PAUSE, ends too late. */
@@ -150,8 +176,9 @@ export class KeyWriter {
     }
   }
 
-  #publishErrand({ piece: { key, value, expiresAtMs }, draft }: Write): Errand {
+  #publishErrand({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): Errand {
     const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
+    if (draft !== undefined && isCopied === true) return { key, commands: [expiryCommand(draft.name, expiresAtMs), ['EXISTS', draft.name], ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])]] }
     if (draft !== undefined) return { key, commands: [expiryCommand(draft.name, expiresAtMs), [this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]] }
     const { bytes } = value as Extract<Value, { bytes: Bytes }>
     if (value.form === 'dump') return { key, commands: [['RESTORE', key, ttlMs ?? '0', bytes, ...(this.#replaces ? ['REPLACE'] : [])]] }
@@ -160,7 +187,7 @@ export class KeyWriter {
 
   /** A draft loses its expiry just before it is renamed. It gets one again, in case the user may not send UNLINK. */
   async #discard(writes: readonly Write[]): Promise<void> {
-    const names = writes.flatMap(({ draft, result }) => (draft === undefined || result?.outcome === 'done' ? [] : [draft.name]))
+    const names = writes.flatMap(({ draft, isCopied, result }) => (draft === undefined || (result?.outcome === 'done' && isCopied !== true) ? [] : [draft.name]))
     await this.#courier.deliver(names.map((name) => ({ key: name, commands: [['PEXPIRE', name, '1000'], ['UNLINK', name]], isOnce: true })))
   }
 }
@@ -182,7 +209,7 @@ function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult
   // A key that was renamed is written, whatever became of its expiry. That shows when it is read back.
   const failure = replies.at(-1)?.type === 'error' ? delivery.failure : undefined
   // The draft got its expiry first, and may not have lived until it was renamed.
-  if (failure === 'ERR no such key') return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
+  if (failure === 'ERR no such key' || (write.isCopied === true && replyBytes(replies[1]) === '0')) return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
   if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
   if (failure !== undefined) return undone({ ...delivery, failure: explained(failure) })
   if (!['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '')) return undone(delivery, EXISTS)

@@ -6,6 +6,7 @@ import type { NodeConnection } from '../../explorer/node-connection.ts'
 import { type Command, type Courier, reasonOf } from './courier.ts'
 import { Digest } from './digest.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
+import { inPortions } from './portions.ts'
 import { streamValues } from './read-stream.ts'
 import { type Ask, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, FIRST_COUNT, isUnavailable, isUnknownCommand, itemsIn, listIn, nextCount, withFieldExpiries } from './replies.ts'
 import { CHANGED, KeyTrouble } from './trouble.ts'
@@ -65,22 +66,25 @@ async function* piecesOf(connection: NodeConnection, ask: Ask, sighting: Sightin
   // A stream may grow meanwhile, and counts its own entries. A dump is one command.
   const isGuarded = type === 'string' || type === 'list' || SCANS.has(type)
   const isWatched = isGuarded && (await watch(connection, ask, key))
-  const digest = isGuarded && !isWatched ? new Digest() : undefined
+  const digest = (isGuarded && !isWatched) || type === 'hash' ? new Digest() : undefined
   await confirmType(ask, sighting)
   const expiresAtMs = expiryIn(await ask(['PTTL', key]))
   let held: Piece | undefined
   let isEmpty = true
-  for await (const value of valuesOf(ask, sighting)) {
+  for await (const value of inPortions(valuesOf(ask, sighting))) {
     if (held !== undefined) yield held
     digest?.add(value)
     isEmpty &&= value.form === 'hash' && value.fields.length === 0
     held = { key, type, value, expiresAtMs, part: (held?.part ?? 0) + 1, hasMore: true }
   }
-  const isSame = digest === undefined || digest.equals(await digestOf(valuesOf(ask, sighting)))
   await confirmType(ask, sighting)
+  const isUntouched = isWatched && (await wasUntouched(connection))
+  // WATCH also takes a field that expires for a change.
+  const readsAgain = digest !== undefined && !isUntouched && (!isWatched || digest.hasExpiringFields)
+  const isSame = readsAgain ? digest.equals(await digestOf(valuesOf(ask, sighting))) : isUntouched || !isGuarded
+  if (readsAgain) await confirmType(ask, sighting)
   // The expiry of the last piece counts.
-  const lastExpiresAtMs = isWatched ? expiresAtMs : expiryIn(await ask(['PTTL', key]))
-  if (isWatched) await confirmUntouched(connection)
+  const lastExpiresAtMs = isUntouched ? expiresAtMs : expiryIn(await ask(['PTTL', key]))
   if (!isSame) throw new KeyTrouble(CHANGED)
   // Valkey still has a hash for a while after its last field has expired.
   if (isEmpty) throw new KeyTrouble('', 'gone')
@@ -99,9 +103,10 @@ async function watch(connection: NodeConnection, ask: Ask, key: Bytes): Promise<
   }
 }
 
-async function confirmUntouched(connection: NodeConnection): Promise<void> {
+async function wasUntouched(connection: NodeConnection): Promise<boolean> {
   const end = (await connection.pipeline([['MULTI'], ['EXEC']]))[1]!
-  if (end.type !== 'array') throw new KeyTrouble(end.type === 'error' ? reasonOf(end.message) : CHANGED)
+  if (end.type === 'error') throw new KeyTrouble(reasonOf(end.message))
+  return end.type === 'array'
 }
 
 async function digestOf(values: AsyncIterable<Value>): Promise<Digest> {

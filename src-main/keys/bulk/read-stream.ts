@@ -62,17 +62,18 @@ async function groupsOf(ask: Ask, key: Bytes): Promise<StreamGroup[]> {
     const name = bytesIn(info.get('name'))
     const consumers = itemsIn(await ask(['XINFO', 'CONSUMERS', key, name])).map((consumer) => bytesIn(namedIn(consumer).get('name')))
     const lastId = bytesIn(info.get('last-delivered-id'))
-    groups.push({ name, lastId, entriesRead: replyBytes(info.get('entries-read')), consumers, pending: await pendingOf(ask, key, name, lastId) })
+    groups.push({ name, lastId, entriesRead: replyBytes(info.get('entries-read')), consumers, pending: await pendingOf(ask, key, name) })
   }
   return groups
 }
 
-async function pendingOf(ask: Ask, key: Bytes, group: Bytes, lastId: string): Promise<PendingEntry[]> {
+/** A group that was set back has pending entries beyond its last id. */
+async function pendingOf(ask: Ask, key: Bytes, group: Bytes): Promise<PendingEntry[]> {
   const pending: PendingEntry[] = []
   for (let start = '-'; pending.length <= MOST_PENDING;) {
     const rows = itemsIn(await ask(['XPENDING', key, group, start, '+', String(PENDING_AT_ONCE)])).map(listIn)
     for (const [id = '', consumer = '', idleMs, count = ''] of rows) pending.push([id, consumer, idleMs === '-1' ? 0 : Math.max(0, Date.now() - Number(idleMs)), count])
-    if (rows.length < PENDING_AT_ONCE || rows.at(-1)![0] === lastId) return pending
+    if (rows.length < PENDING_AT_ONCE || rows.at(-1)![0] === `${LAST_SEQUENCE}-${LAST_SEQUENCE}`) return pending
     start = idAfter(rows.at(-1)![0]!)
   }
   throw new KeyTrouble('its groups have more than 20,000 pending entries')

@@ -15,7 +15,7 @@ export interface Header {
   /** The cells of each line before it. */
   readonly above: readonly (readonly string[])[]
   readonly columns: ReadonlyMap<Column, number>
-  /** Whether it has the columns of an export, which a spreadsheet may have saved again. */
+  /** Whether it has the columns of an export, or all but one of its last three. A spreadsheet may have saved it again. */
   readonly isExport: boolean
 }
 
@@ -50,7 +50,7 @@ export function headerIn(head: string): Header {
     for (const delimiter of DELIMITERS) {
       const cellsOf = (line: string): string[] => Papa.parse<string[]>(line.replace(/[\r\n]+$/, ''), { delimiter }).data[0] ?? []
       const cells = cellsOf(text)
-      const isExport = ['slot', 'node'].every((name) => cells.map(nameOf).includes(name)) && cells.map(columnOf).includes('type')
+      const isExport = ['slot', 'node', 'note'].filter((name) => cells.map(nameOf).includes(name)).length >= 2 && cells.map(columnOf).includes('type')
       const named = cells.map(columnOf).flatMap((column, at) => (column === undefined || (column === 'note' && !isExport) ? [] : [[column, at] as const]))
       const columns = new Map(named)
       if (!columns.has('key') || !columns.has('value')) continue

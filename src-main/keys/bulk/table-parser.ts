@@ -3,7 +3,7 @@ import { asciiLower, asciiTrim } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import { bytesFromText, textFromBytes } from '../../engine/text.ts'
 import { bytesFromExact } from '../../explorer/exact-text.ts'
-import { CSV_COLUMNS, CSV_NOTES, type FileItem, FLAWS, type ItemParser } from './file-item.ts'
+import { CSV_COLUMNS, CSV_LEFT_OUT, CSV_NOTES, type FileItem, FLAWS, type ItemParser } from './file-item.ts'
 import { jsonIn } from './lines-parser.ts'
 import type { Value } from './piece.ts'
 import { valueOfJson } from './piece-json.ts'
@@ -84,13 +84,13 @@ export class TableParser implements ItemParser {
     if (cells.every((each) => asciiTrim(each) === '')) return []
     // Exports that were joined repeat their header. In another table, the row may be a key.
     if (row.length === names.length && row.every((each, index) => each.replace(/^\ufeff/, '') === names[index])) return isExport ? [] : [{ line, repeatsHeader: true }]
-    if (cell('note') === CSV_NOTES.incomplete) return [{ flaw: FLAWS.incomplete }]
+    if (cell('note') === CSV_NOTES.incomplete || (cell('key') === '' && cells.includes(CSV_NOTES.incomplete))) return [{ flaw: FLAWS.incomplete }]
     const key = cell('key') === '' ? undefined : this.#bytesOf(cell('key'))
     try {
       if (key === undefined) throw new KeyTrouble('it has no key')
       if (cells.slice(names.length).some((each) => each !== '')) throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
       if (cells.length <= columns.get('value')!) throw new KeyTrouble('it has no cell for the value')
-      if (cell('note') === CSV_NOTES.tooLarge) throw new KeyTrouble('the export left out its value, which was too large')
+      if (this.#isLeftOut(cells, cell)) throw new KeyTrouble('the export left out its value, which was too large')
       if (cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble('it looks like a row of totals')
       const type = asciiTrim(textFromBytes(bytesFromExact(cell('type')))) || 'string'
       const value = this.#valueOf(asciiLower(type), cell('value'))
@@ -100,6 +100,13 @@ export class TableParser implements ItemParser {
       if (!(error instanceof KeyTrouble)) throw error
       return [{ line, key, bad: error.message }]
     }
+  }
+
+  /** Earlier exports left the cell empty, and had only the note. An export writes an empty string as `""`. */
+  #isLeftOut(cells: readonly string[], cell: (column: Column) => string): boolean {
+    const { isExport, columns } = this.#header
+    if (cell('value') === CSV_LEFT_OUT || cell('note') === CSV_NOTES.tooLarge) return true
+    return cell('value') === '' && (cells.includes(CSV_NOTES.tooLarge) || (isExport && !columns.has('note')))
   }
 
   #valueOf(type: string, text: string): Value {

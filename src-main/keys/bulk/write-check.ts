@@ -13,19 +13,26 @@ const MOST_BYTES = 48 * 1024 * 1024
 /** About what a remembered key takes beside its names. */
 const ENTRY_BYTES = 256
 const KEYS_AT_ONCE = 500
+/** How many keys of each early reading are read once more at the end. */
+const SAMPLE_COUNT = 1000
 /** A TTL begins when the node runs the command, which is a little after it was sent. */
 const EXPIRY_TOLERANCE_MS = 5000
 /** The clocks of two machines don't run at quite the same rate. */
 const CLOCK_SLACK_MS = 250
 
+interface Entry {
+  readonly origin: Origin
+  readonly written: Written
+}
+
 /** Lets `write` write keys, and then checks what has become of them and of the target's other keys, also if it fails halfway. */
-export async function withCheckedWrites(job: Job, replaces: boolean, write: (writer: KeyWriter, check: WriteCheck) => Promise<void>): Promise<void> {
+export async function withCheckedWrites(job: Job, { replaces, tellsNew = false }: { replaces: boolean; tellsNew?: boolean }, write: (writer: KeyWriter, check: WriteCheck) => Promise<void>): Promise<void> {
   const evictions = await EvictionWatch.begin(job)
   const check = new WriteCheck(job)
   try {
-    await write(new KeyWriter(job.writer, replaces, evictions.countsKeys), check)
+    await write(new KeyWriter(job.writer, replaces, tellsNew || evictions.countsKeys), check)
   } finally {
-    await check.readBack((share) => (job.checkedShare = share))
+    await check.finish((share) => (job.checkedShare = share))
     await evictions.end(check.addedCount)
   }
   await job.remarkOnShakenNodes()
@@ -37,7 +44,8 @@ export class WriteCheck {
   addedCount = 0
   readonly #job: Job
   /** By their names at the target. */
-  #unchecked = new Map<Bytes, { readonly origin: Origin; readonly written: Written }>()
+  #unchecked = new Map<Bytes, Entry>()
+  readonly #samples = new Map<Bytes, Entry>()
   #uncheckedBytes = 0
 
   constructor(job: Job) {
@@ -51,6 +59,7 @@ export class WriteCheck {
     else ledger.recordLine(origin.line, origin.key, origin.node, result)
     if (written === undefined) return
     for (const [finding, count] of losses) findings.add(finding, origin.key, count)
+    this.#samples.delete(written.key)
     const replaced = this.#unchecked.get(written.key)?.origin
     if (replaced?.line !== undefined) ledger.takeBack(replaced, { outcome: 'skipped', reason: 'a later line has the same key' })
     else if (written.isNew) this.addedCount++
@@ -59,23 +68,39 @@ export class WriteCheck {
   }
 
   async readBackIfFull(): Promise<void> {
-    if (this.#uncheckedBytes >= MOST_BYTES) await this.readBack()
+    if (this.#uncheckedBytes < MOST_BYTES) return
+    const intact = await this.#readBack(this.#takeUnchecked())
+    const step = Math.ceil(intact.length / SAMPLE_COUNT)
+    for (const entry of intact.filter((_, index) => index % step === 0)) this.#samples.set(entry.written.key, entry)
   }
 
   /** @param onProgress gets the share that was read, from 0 to 1 */
-  async readBack(onProgress?: (share: number) => void): Promise<void> {
+  async finish(onProgress: (share: number) => void): Promise<void> {
+    await this.#readBack(this.#takeUnchecked(), onProgress)
+    const intact = await this.#readBack([...this.#samples.values()])
+    if (intact.length < this.#samples.size && !this.#job.isHalted()) this.#job.remark({ text: 'Of the keys that were read back early, only a sample was read again at the end, so more of them may be lost.', isGap: true })
+  }
+
+  #takeUnchecked(): Entry[] {
     const all = [...this.#unchecked.values()]
     this.#unchecked = new Map()
     this.#uncheckedBytes = 0
+    return all
+  }
+
+  /** @returns those that are as they should be */
+  async #readBack(all: readonly Entry[], onProgress?: (share: number) => void): Promise<Entry[]> {
+    const intact: Entry[] = []
     for (let start = 0; start < all.length && !this.#job.isHalted(); start += KEYS_AT_ONCE) {
       onProgress?.(start / all.length)
       const some = all.slice(start, start + KEYS_AT_ONCE)
       const deliveries = await this.#job.writer.deliver(some.map(({ written }) => ({ key: written.key, commands: questionsAbout(written) })))
-      some.forEach(({ origin, written }, index) => this.#judge(origin, written, deliveries[index]!))
+      intact.push(...some.filter((entry, index) => this.#judge(entry, deliveries[index]!)))
     }
+    return intact
   }
 
-  #judge(origin: Origin, written: Written, delivery: Delivery): void {
+  #judge({ origin, written }: Entry, delivery: Delivery): boolean {
     const { ledger, findings } = this.#job
     const [type, pttl, length] = delivery.replies.map(replyBytes)
     const fail = (finding: 'lostKeys' | 'alteredKeys', reason: string): void => {
@@ -84,13 +109,16 @@ export class WriteCheck {
     }
     const least = leastLength(written, delivery.answeredAtMs + CLOCK_SLACK_MS)
     if (type === 'none' || pttl === '-2' || (length === '0' && type !== 'string' && type !== 'stream')) {
-      if (written.isNew) this.addedCount--
+      if (written.isNew && !this.#samples.has(written.key)) this.addedCount--
       const hasExpired = (written.expiresAtMs ?? Infinity) <= delivery.answeredAtMs + CLOCK_SLACK_MS || (least === 0 && written.fieldExpiries.length > 0)
-      if (!hasExpired) fail('lostKeys', 'it was written, but was gone when it was read back')
+      if (hasExpired) return true
+      fail('lostKeys', 'it was written, but was gone when it was read back')
     } else if (type !== undefined && type !== written.type) fail('alteredKeys', 'it had another type when it was read back')
     else if (delivery.failure !== undefined) findings.add('uncheckedKeys', origin.key)
     else if (written.length !== undefined && !(least <= Number(length) && Number(length) <= written.length)) fail('alteredKeys', `its length was ${Number(length)} instead of ${written.length} when it was read back`)
     else if (!hasExpiry(written, Number(pttl), delivery)) fail('alteredKeys', 'it had another expiry when it was read back')
+    else return true
+    return false
   }
 }
 

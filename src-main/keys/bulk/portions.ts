@@ -1,0 +1,36 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { PIECE_BYTES, type Value } from './piece.ts'
+
+/** Replies of the usual size are left as they are. */
+const MOST_BYTES = 4 * PIECE_BYTES
+
+/** How many elements are asked for goes by the size of earlier ones, so a reply can be far larger than a piece. This cuts it up. */
+export async function* inPortions(values: AsyncIterable<Value>): AsyncGenerator<Value> {
+  for await (const value of values) yield* portionsOf(value)
+}
+
+function portionsOf(value: Value): Value[] {
+  if ('members' in value) return cut(value.members, ({ length }) => length).map((members) => ({ ...value, members }))
+  if (value.form === 'hash') return cut(value.fields, ([name, content]) => name.length + content.length).map((fields) => ({ ...value, fields }))
+  if (value.form === 'zset') return cut(value.scored, bytesOf).map((scored) => ({ ...value, scored }))
+  if (value.form !== 'stream') return [value]
+  return cut(value.entries, ([, fields]) => bytesOf(fields)).map((entries, index, all) => (index === all.length - 1 ? { ...value, entries } : { form: 'stream', entries }))
+}
+
+function cut<T>(elements: readonly T[], sizeOf: (element: T) => number): T[][] {
+  const portions: T[][] = [[]]
+  let sizeBytes = 0
+  for (const element of elements) {
+    if (sizeBytes > 0 && sizeBytes + sizeOf(element) > MOST_BYTES) {
+      portions.push([])
+      sizeBytes = 0
+    }
+    portions.at(-1)!.push(element)
+    sizeBytes += sizeOf(element)
+  }
+  return portions
+}
+
+function bytesOf(texts: readonly Bytes[]): number {
+  return texts.reduce((sum, { length }) => sum + length, 0)
+}
