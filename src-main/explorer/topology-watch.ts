@@ -14,6 +14,7 @@ import { type AnsweredVisit, Deployment, type View } from './replication/deploym
 import { askServer } from './replication/server-report.ts'
 import { NodeViews } from './node-views.ts'
 import type { NodeViewsPicture } from './node-views-data.ts'
+import { isSameCluster, membershipOfLines } from './same-cluster.ts'
 import { ShardLetters } from './shard-letters.ts'
 import { pictureOf, samePicture } from './topology-picture.ts'
 import { TopologyHistory } from './topology-history.ts'
@@ -240,8 +241,8 @@ export class TopologyWatch {
     let lone: View | AnsweredVisit | undefined
     const found = await firstToAnswer(this.candidates(), async (address) => {
       const view = await this.readViewOfAny(address)
-      if (!this.hasLeft(view)) return view
-      lone = view
+      if (!this.hasLeft(view) && !this.isOfOtherCluster(view)) return view
+      lone ??= view
       throw new ConnectFailure('refused', address, 'it has left the cluster')
     }).catch((failure: unknown) => {
       if (lone === undefined) throw failure
@@ -259,6 +260,11 @@ export class TopologyWatch {
     if ('report' in view || view.kind !== 'cluster' || view.lines.length !== 1 || this.picture?.kind !== 'cluster') return false
     const [{ nodeId, slotRanges }] = view.lines as readonly [ClusterNodeLine]
     return slotRanges.length === 0 && this.picture.nodes.some((node) => node.nodeId !== nodeId)
+  }
+
+  /** Such a node is passed over too, as long as one of the known cluster answers. */
+  private isOfOtherCluster(view: View | AnsweredVisit): boolean {
+    return !('report' in view) && this.picture?.kind === 'cluster' && !isSameCluster(this.picture, membershipOfLines(view.lines))
   }
 
   /** Whom to ask for the view: the seeds first, then healthy nodes, then the others. */

@@ -1,6 +1,8 @@
 import type { BulkAnswers, JobReport } from '../contract/bulk.ts'
 import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
+import type { Reach } from '../explorer/reach/reach.ts'
+import type { Keyspace } from '../explorer/reach/reach-data.ts'
 import { Job } from '../keys/bulk/job.ts'
 import { shownName } from '../keys/bulk/ledger.ts'
 import { Preview } from '../keys/bulk/preview.ts'
@@ -22,6 +24,8 @@ export class BulkJobs {
   /** The oldest first. */
   readonly #jobs = new Map<string, { readonly job: Job; readonly ended: Promise<void> }>()
   readonly #previews = new Map<string, Preview>()
+  /** The data that each page's dialog has counted, which is what its user confirms. */
+  readonly #counted = new Map<string, { readonly connectionId: string; readonly reach: Reach }>()
   readonly #spools = new Map<string, Spool>()
 
   constructor(grounds: Grounds) {
@@ -45,7 +49,7 @@ export class BulkJobs {
 
   preview({ previewId, connectionId, keyspace, filter, speed }: ValidArgument<'bulk.preview'>, { sessionId, emit }: CallerScope): void {
     const preview = new Preview(previewId)
-    const work = filter === undefined ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool()) : preview.ofKeys(this.#grounds.connections.get(connectionId).reachOf(keyspace), filter, speed)
+    const work = filter === undefined ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool()) : preview.ofKeys(this.#pinForDialog(sessionId, connectionId, keyspace), filter, speed)
     this.#previews.get(sessionId)?.stop()
     this.#previews.set(sessionId, preview)
     void this.#follow(work, () => this.#previews.get(sessionId) === preview && emit('bulk.previewed', preview.report))
@@ -54,6 +58,7 @@ export class BulkJobs {
   dismiss(sessionId: string): void {
     this.#previews.get(sessionId)?.stop()
     this.#previews.delete(sessionId)
+    this.#counted.delete(sessionId)
     this.#spools.get(sessionId)?.close().catch((error: unknown) => this.#log(error))
     this.#spools.delete(sessionId)
   }
@@ -73,9 +78,12 @@ export class BulkJobs {
     const source = connections.get(connectionId)
     const target = order.kind === 'export' ? undefined : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
     if (this.running.length >= MOST_RUNNING) throw new BulkRefusal(`${MOST_RUNNING} jobs are running already; wait for one, or stop it`)
-    const from = source.reachOf(keyspace).pinned()
+    const from = this.#confirmed(sessionId, connectionId, source.reachOf(keyspace))
     const sameKeyspace = target === source ? from.keyspace : undefined
-    const to = target && connections.reachForChange(target.connectionId, order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace).pinned()
+    const toChange = target && connections.reachForChange(target.connectionId, order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace)
+    const to = toChange && (order.kind === 'copy' ? toChange.pinned() : from)
+    const breach = (await from.identify()) ?? (await to?.identify())
+    if (breach !== undefined) throw new BulkRefusal(`${breach} Open this dialog again.`)
     const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: from, target: to, targetName: target?.info.name })
     const work = await workOf(job.options, () => this.#takeSpool(sessionId))
     this.dismiss(sessionId)
@@ -107,6 +115,18 @@ export class BulkJobs {
     for (const sessionId of [...this.#previews.keys(), ...this.#spools.keys()]) this.dismiss(sessionId)
     for (const { job } of this.#jobs.values()) job.stop()
     await Promise.all([...this.#jobs.values()].map(({ ended }) => ended))
+  }
+
+  #pinForDialog(sessionId: string, connectionId: string, keyspace: Keyspace | undefined): Reach {
+    const reach = this.#grounds.connections.get(connectionId).reachOf(keyspace).pinned()
+    this.#counted.set(sessionId, { connectionId, reach })
+    return reach
+  }
+
+  #confirmed(sessionId: string, connectionId: string, asked: Reach): Reach {
+    const counted = this.#counted.get(sessionId)
+    const nameOf = ({ keyspace: { db, group, fromReplica = false } }: Reach): string => JSON.stringify([db, group, fromReplica])
+    return counted?.connectionId === connectionId && nameOf(counted.reach) === nameOf(asked) ? counted.reach : asked.pinned()
   }
 
   #takeSpool(sessionId: string): Spool {

@@ -13,6 +13,7 @@ import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { OutdatedClient } from '../explorer/outdated-client.ts'
 import { Reach } from '../explorer/reach/reach.ts'
 import type { Keyspace } from '../explorer/reach/reach-data.ts'
+import { isSameCluster, membershipOf } from '../explorer/same-cluster.ts'
 import { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
 import type { Topology } from '../explorer/topology.ts'
 import { TopologyWatch } from '../explorer/topology-watch.ts'
@@ -23,6 +24,7 @@ import { feedTraces } from './trace-feed.ts'
 
 /** The lab has no use for blocking commands, and one that hangs would hold up all later ones. */
 const LAB_TIMEOUT_MS = 10_000
+const OTHER_CLUSTER = 'This address leads to another cluster now, so the connection was made read-only. To change that cluster, connect again or turn read-only off.'
 
 export interface ConnectionRequest {
   readonly profile: ConnectionProfile
@@ -57,6 +59,9 @@ export class ConnectionEntry {
   #reason: string | undefined
   /** Kind, address and group, as the pages know them. */
   #told = ''
+  #lastPicture: Topology | undefined
+  /** Until the user turns read-only off. */
+  #hasChangedCluster = false
 
   /** @throws ConnectFailure if a certificate or key file cannot be read */
   constructor(request: ConnectionRequest, emit: Emit, onStatus: () => void) {
@@ -78,6 +83,7 @@ export class ConnectionEntry {
       sentinelGroup: this.#group,
       allowStandalone: true,
       onChange: (topology) => {
+        this.#noteCluster(topology)
         this.#noteGroups(topology)
         this.#setStatus('open')
         this.#noteKind(topology.kind)
@@ -101,9 +107,9 @@ export class ConnectionEntry {
       db: this.#keyspace.db,
       sentinel: this.#isToSentinel ? { group: this.#group, username: this.#profile.sentinelUsername, hasPassword: Boolean(this.#sentinelCredentials?.password) } : undefined,
       kind: this.watch.topology?.kind ?? 'cluster',
-      status: this.#status,
+      status: this.#hasChangedCluster ? 'broken' : this.#status,
       statusSinceMs: this.#statusSinceMs,
-      reason: this.#reason,
+      reason: this.#hasChangedCluster ? OTHER_CLUSTER : this.#reason,
       sandboxId: this.#request.sandboxId,
       profileId: this.#request.profileId,
       environment,
@@ -171,6 +177,7 @@ export class ConnectionEntry {
       color: color === undefined ? before.color : (color ?? undefined),
       readOnly: readOnly ?? before.readOnly,
     }
+    this.#hasChangedCluster &&= this.#profile.readOnly
     this.#path.guard?.turn(this.#profile.readOnly)
     this.#onStatus()
   }
@@ -238,6 +245,18 @@ export class ConnectionEntry {
     const { topology, viewedNode } = this.watch
     if (!this.#isToSentinel) return this.#path.natMap.announcedOf(viewedNode)
     return (this.#group === undefined ? undefined : this.reach.primaries[0]) ?? (topology?.kind === 'sentinel' ? viewedNode : this.#address)
+  }
+
+  /** Name and environment were chosen for the first cluster, so edits and terminals must not go on in another one unasked. */
+  #noteCluster(topology: Topology): void {
+    const before = this.#lastPicture
+    this.#lastPicture = topology
+    if (before?.kind !== 'cluster' || topology.kind !== 'cluster' || this.#request.sandboxId !== undefined) return
+    const now = membershipOf(topology)
+    if (now.owners.length === 0 || isSameCluster(before, now)) return
+    this.#hasChangedCluster = true
+    this.#statusSinceMs = Date.now()
+    this.mark({ readOnly: true })
   }
 
   #noteGroups({ kind, sentinelGroups = [] }: Topology): void {

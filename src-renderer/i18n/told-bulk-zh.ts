@@ -9,6 +9,7 @@ const COUNTED: readonly (readonly [string, string])[] = [
   ['Keys that had another type, length or expiry', '复查时类型、长度或过期时间不符的键'],
   ['Keys that were written, but could not', '已写入但无法复查的键'],
   ['Keys that are missing in the target’s count', '目标比应有数量少的键（被淘汰、过期或删除）'],
+  ['Keys that a last scan found without', '最后一次扫描发现过期时间没有更改的键'],
   ['Keys that an import would not find', '导入时在保存的文件中会找不到的键'],
   ['Keys that were not copied, since their names', '因键名与前缀不符而没有复制的键'],
   ['Lines that repeat an earlier key', '与前面的键重复的行（只保留其中一个值）'],
@@ -33,7 +34,23 @@ const COLUMNS: Readonly<Record<string, string>> = {
   'a database': '像是数据库，但会被忽略。请为每个数据库各建一个不含此列的文件，分别导入',
 }
 
+/** Why a server may not hold the data of a job, by how its sentence goes on after the address. */
+const OTHER_DATA: readonly (readonly [string, string])[] = [
+  ['does not belong to the cluster', '不属于确认任务时的那个集群。'],
+  ['was connected anew, and without INFO', '已重新连接，而没有 INFO 就无法检查它是否仍保存着确认任务时的数据。'],
+  ['is not the server that the job', '不是确认任务时的那台服务器，或者已经重启。'],
+  ['has a copy of the data that the job', '有确认任务时那份数据的副本，但哨兵和原主节点都没有表明它已接替主节点。'],
+]
+
 const OF_JOBS: readonly Rule[] = [
+  ...OTHER_DATA.flatMap(([start, words]): Rule[] => [
+    [new RegExp(`^(\\S+) ${start}.* Open this dialog again\\.$`), (address) => `${address} ${words}请重新打开此对话框。`],
+    [new RegExp(`^(\\S+) ${start}.*$`), (address) => `${address} ${words}`],
+  ]),
+  [/^This address leads to another cluster now.*$/, '此地址现在通向另一个集群，因此连接已被设为只读。若要更改该集群，请重新连接或关闭只读。'],
+  [/^SWAPDB ran on this server, so the database.*$/, '这台服务器执行了 SWAPDB，数据库中的键可能已不是确认任务时的那些。'],
+  [/^(\w+) ran on this server during the job.*$/, (name) => `这台服务器在任务期间执行了 ${name}，已写入的内容可能丢失。`],
+  [/^This server has hash fields that expire, but no HPTTL.*$/, '这台服务器有带过期时间的哈希字段，但没有 HPTTL 命令，因此结果中缺少这些过期时间。'],
   ...COUNTED.map(([start, words]): Rule => [new RegExp(`^${start}.*: ([\\d,]+)\\.$`), (count) => `${words}：${count}。`]),
   [/^It could not be checked whether the target evicted.*$/, 'INFO 没有给出信息，无法检查目标是否淘汰了其他键。'],
   [/^INFO did not tell whether the target evicted.*$/, 'INFO 没有给出目标是否淘汰了其他键，因此只比较了键的数量。'],
@@ -41,7 +58,7 @@ const OF_JOBS: readonly Rule[] = [
   [/^These columns were ignored: (.+)$/, (names) => `以下列被忽略：${names}`],
   [/^The file does not say when it was made.*$/, '文件没有记录生成时间，因此无法从现在起重新计算过期时间。'],
   [/^This primary was not scanned to its end.*$/, '这个主节点没有扫描完，上面可能还有这样的键。'],
-  [/^This primary could not be checked afterwards.*$/, '事后无法复查这个主节点，已删除的键可能随它或它的副本重新出现。'],
+  [/^This primary could not be checked afterwards.*$/, '事后无法复查这个主节点，所做的更改可能因它或它的副本而失效。'],
   [/^This primary failed or was replaced during the job.*$/, '这个主节点在任务期间发生故障或被取代，它已确认的写入可能丢失。'],
   [/^This primary failed or was replaced while it was read.*$/, '这个主节点在读取期间发生故障或被取代，它当时丢失的键不在结果中。'],
   [/^The scan of this shard began anew here.*$/, '发生故障转移或连接中断后，该分片的扫描在此节点重新开始。'],

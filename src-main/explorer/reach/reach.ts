@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { formatAddress, sameAddress } from '../address.ts'
+import { unlessLost } from '../connect-failure.ts'
 import type { NetworkPath } from '../connect/network-path.ts'
 import type { Credentials } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
@@ -9,6 +10,7 @@ import type { NodeConnection } from '../node-connection.ts'
 import type { SentinelGroup } from '../sentinel/sentinel-data.ts'
 import type { Topology, TopologyNode } from '../topology.ts'
 import type { TopologyWatch } from '../topology-watch.ts'
+import { DataIdentity } from './data-identity.ts'
 import { NodePool, type PoolTarget } from './node-pool.ts'
 import type { Pace } from './pace.ts'
 import type { Destination, Keyspace, NodeLabel } from './reach-data.ts'
@@ -41,6 +43,7 @@ export class Reach {
   readonly #standIns = new Map<string | undefined, NodeLabel>()
   /** The only servers that may be the primary; undefined for any. */
   #memberIds: ReadonlySet<string> | undefined
+  #identity: DataIdentity | undefined
 
   constructor(options: ReachOptions, keyspace: Keyspace = { db: 0 }, pool = new NodePool(options.path, options.credentials)) {
     this.keyspace = keyspace
@@ -55,19 +58,39 @@ export class Reach {
   }
 
   /**
-   * The same way for long work. It follows a failover to a replica of today, but not a server that is told to copy a stranger.
-   * Clusters and sentinels say themselves who belongs to them.
+   * The same way for long work, bound to the data that it leads to now. It follows a failover, but not a server that is told to copy a stranger,
+   * and uses no socket whose server can't prove that it holds that data.
    */
   pinned(): Reach {
     const reach = this.in(this.keyspace)
     const [primary] = this.#ownPrimaries
     if (this.topology.kind !== 'cluster' && this.keyspace.group === undefined) reach.#memberIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
+    // They vouch for a replica that takes over from a primary that is down already.
+    const shardIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
+    const historyIds = this.topology.nodes.flatMap(({ nodeId, replication }) => (shardIds.has(nodeId) ? (replication?.historyId ?? []) : []))
+    reach.#identity = new DataIdentity({
+      topology: () => this.#options.watch.topology!,
+      isNamedBySentinels: (address) => reach.sentinelGroup !== undefined && reach.#ownPrimaries.some((node) => sameAddress(node, address)),
+      connect: (address) => this.#pool.sharedTo(this.#targetAt(address)),
+    }, reach.primaries[0], historyIds)
     return reach
+  }
+
+  /** Why a pinned way no longer leads to its data. */
+  get breach(): string | undefined {
+    return this.#identity?.breach
+  }
+
+  /** Lets a server without cluster mode say who it is now, not only with the first command. @returns `breach` */
+  async identify(): Promise<string | undefined> {
+    const [primary] = this.primaries
+    if (this.topology.kind !== 'cluster' && primary !== undefined) await unlessLost(this.sharedTo(primary))
+    return this.breach
   }
 
   /** The latest picture. */
   get topology(): Topology {
-    return this.#options.watch.topology!
+    return this.#identity?.topology ?? this.#options.watch.topology!
   }
 
   get isClosed(): boolean {
@@ -162,13 +185,19 @@ export class Reach {
   }
 
   /** The connection that everybody shares. It is for short commands that leave no state behind. @throws ConnectFailure */
-  sharedTo(address: NodeAddress): Promise<NodeConnection> {
-    return this.#pool.sharedTo(this.#targetAt(address))
+  async sharedTo(address: NodeAddress): Promise<NodeConnection> {
+    const connection = await this.#pool.sharedTo(this.#targetAt(address))
+    return this.#identity?.admit(connection) ?? connection
   }
 
   /** A connection of one's own, for WATCH, subscriptions and long replies. The caller closes it. @throws ConnectFailure */
-  open(address: NodeAddress): Promise<NodeConnection> {
-    return this.#pool.open(this.#targetAt(address))
+  async open(address: NodeAddress): Promise<NodeConnection> {
+    const connection = await this.#pool.open(this.#targetAt(address))
+    await this.#identity?.admit(connection).catch((error: unknown) => {
+      connection.close()
+      throw error
+    })
+    return connection
   }
 
   close(): void {

@@ -1,9 +1,10 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
-import type { KeyFilter } from '../walk/walk-data.ts'
+import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import { type Command, type Delivery, undone } from './courier.ts'
 import type { Job } from './job.ts'
 import type { Result } from './trouble.ts'
+import { WipeWatch } from './wipe-watch.ts'
 
 /** Looks and acts in one step, for a client may replace a key after the scan has seen its type and expiry. ARGV: type, expiry, command, its argument. */
 const IF_IT_MATCHES = `local ttl = redis.call('PTTL', KEYS[1])
@@ -15,12 +16,13 @@ const NO_SCRIPTS = /^(?:NOPERM|ERR unknown command).*\beval\b/i
 const NO_UNLINK = /^(?:NOPERM|ERR unknown command).*\bunlink\b|^ERR.*Unknown \w+ command called from|^ERR.*can't run this command|^ERR.*ACL failure in script.*\bunlink\b/i
 
 export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
-  const change = new Change(job, filter, ['UNLINK'])
-  const scanned = await job.scan(filter, (keys) => change.apply(keys))
+  const wipes = await WipeWatch.begin(job)
+  const scanned = await changeAll(job, filter, ['UNLINK'], wipes)
   if (job.isHalted()) return
   // A failover before the last scan is no harm, as that scan sees what came back.
   if (job.isFlawless) await job.reader.primaryCheck.meetPrimaries()
   const checked = await job.check(filter, scanned)
+  await wipes.stopIfSwapped()
   job.remarkOnMoves(checked)
   if (checked.shards.some(({ foundCount }) => foundCount > 0)) job.remark({ text: 'A last scan found keys that still match.', isGap: true })
   if (job.isFlawless) await job.remarkOnShakenNodes(job.reader)
@@ -28,9 +30,27 @@ export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
 
 /** @param seconds undefined removes the expiry */
 export async function expireKeys(job: Job, filter: KeyFilter, seconds: number | undefined): Promise<void> {
-  const change = new Change(job, filter, seconds === undefined ? ['PERSIST'] : ['EXPIRE', String(seconds)])
-  job.remarkOnMoves(await job.scan(filter, (keys) => change.apply(keys)))
+  const wipes = await WipeWatch.begin(job)
+  const scanned = await changeAll(job, filter, seconds === undefined ? ['PERSIST'] : ['EXPIRE', String(seconds)], wipes)
+  job.remarkOnMoves(scanned)
+  const expiry = expiryIfUnchanged(filter, seconds)
+  if (expiry !== undefined && job.isFlawless) await job.check({ ...filter, expiry }, scanned, (key) => job.findings.add('unchangedExpiries', key))
+  await wipes.stopIfSwapped()
   await job.remarkOnShakenNodes()
+}
+
+/** What a key that the job has missed looks like. @returns undefined if it looks like one that is done */
+function expiryIfUnchanged({ expiry }: KeyFilter, seconds: number | undefined): KeyFilter['expiry'] {
+  if (seconds === undefined) return expiry === 'never' ? undefined : (expiry ?? 'some')
+  return expiry === undefined || expiry === 'never' ? 'never' : undefined
+}
+
+function changeAll(job: Job, filter: KeyFilter, words: Command, wipes: WipeWatch): Promise<WalkProgress> {
+  const change = new Change(job, filter, words)
+  return job.scan(filter, async (keys) => {
+    await wipes.stopIfSwapped()
+    if (!job.isHalted()) await change.apply(keys)
+  })
 }
 
 /** One command for each key. A key that comes again gets it again, since a replica that took over may have missed the first. */

@@ -64,7 +64,7 @@ class Copy {
       this.#job.remark({ text: 'DUMP and RESTORE don’t work between these servers, so values were copied element by element.', isGap: false })
       await this.#reader.read(refused, this.#sink(record))
     }
-    await this.#check.readBackIfFull()
+    await this.#check.afterBatch()
   }
 
   finish(): void {

@@ -11,6 +11,7 @@ const GAPS = {
   alteredKeys: 'Keys that had another type, length or expiry when they were read back',
   uncheckedKeys: 'Keys that were written, but could not be read back',
   fewerKeys: 'Keys that are missing in the target’s count, whether evicted, expired or deleted',
+  unchangedExpiries: 'Keys that a last scan found without the change of their expiry',
   unreadable: 'Keys that an import would not find in the saved file',
   unfitNames: 'Keys that were not copied, since their names don’t fit the prefixes',
   repeatedKeys: 'Lines that repeat an earlier key, of which only one value is kept',

@@ -121,7 +121,7 @@ class Intake {
     this.#waiting = []
     const results = await this.#writer.writeWhole(lines.map(({ piece }) => piece))
     lines.forEach((line, index) => this.#record(line, results[index]!))
-    await this.#check.readBackIfFull()
+    await this.#check.afterBatch()
   }
 
   #record({ line, piece: { key, expiresAtMs } }: Line, result: WriteResult): void {

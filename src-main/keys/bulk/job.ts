@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
+import type { Bytes } from '../../engine/bytes.ts'
 import { sameAddress } from '../../explorer/address.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
-import type { ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
 import { KeyWalk, type KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
@@ -44,6 +45,8 @@ export class Job {
   #lastWalk: WalkProgress | undefined
   #isChecking = false
   #isStopped = false
+  /** It was stopped because its data may have become other data. */
+  #isAborted = false
 
   constructor(options: JobOptions) {
     this.options = options
@@ -58,7 +61,7 @@ export class Job {
   /** Whether nothing so far stands against calling the job complete. */
   get isFlawless(): boolean {
     const { failed, unknown } = this.ledger.total
-    return !this.#isStopped && failed + unknown === 0 && ![...this.#remarks, ...this.findings.remarks].some(({ isGap }) => isGap)
+    return !this.#isStopped && this.#breach === undefined && failed + unknown === 0 && ![...this.#remarks, ...this.findings.remarks].some(({ isGap }) => isGap)
   }
 
   get report(): JobReport {
@@ -80,6 +83,7 @@ export class Job {
       this.remark({ text: error instanceof BulkRefusal ? error.message : 'something went wrong inside Slotscope; see its log', isGap: true })
       if (!(error instanceof BulkRefusal)) throw error
     } finally {
+      this.#abortOnBreach()
       if (this.ledger.hasForgotten) this.remark({ text: 'There were too many keys to remember them all, so a key that came twice may be counted twice.', isGap: false })
       this.ledger.close()
       this.#endedAtMs = Date.now()
@@ -94,7 +98,13 @@ export class Job {
     this.#walk?.stop()
   }
 
+  abort(why: string): void {
+    this.#isAborted ||= !this.#isStopped && !this.isOver
+    this.stop(why)
+  }
+
   isHalted(): boolean {
+    this.#abortOnBreach()
     if (this.options.target?.isReadOnly === true) this.stop('The connection was made read-only.')
     return this.#isStopped
   }
@@ -114,12 +124,12 @@ export class Job {
   }
 
   /** Counts the keys that still match. */
-  async check(filter: KeyFilter, scanned: WalkProgress): Promise<WalkProgress> {
+  async check(filter: KeyFilter, scanned: WalkProgress, onLeft = (key: Bytes, node: NodeLabel): void => this.ledger.recordLeft(key, node)): Promise<WalkProgress> {
     this.#isChecking = true
     const hasFailed = scanned.shards.some(({ state }) => state === 'failed')
-    const checked = await this.#walkOnce({ filter, patienceMs: hasFailed ? SECOND_PATIENCE_MS : undefined, onKeys: (keys, node) => keys.forEach((key) => this.ledger.recordLeft(key, node)) })
+    const checked = await this.#walkOnce({ filter, patienceMs: hasFailed ? SECOND_PATIENCE_MS : undefined, onKeys: (keys, node) => keys.forEach((key) => onLeft(key, node)) })
     const isNews = ({ node }: WalkProgress['shards'][number]): boolean => !scanned.shards.some((shard) => shard.node.nodeId === node.nodeId && shard.state === 'failed')
-    this.#remarkOnShards({ ...checked, shards: checked.shards.filter(isNews) }, 'This primary could not be checked afterwards, so deleted keys may come back with it or its replica.')
+    this.#remarkOnShards({ ...checked, shards: checked.shards.filter(isNews) }, 'This primary could not be checked afterwards, so the changes may be undone by it or its replica.')
     return checked
   }
 
@@ -133,6 +143,15 @@ export class Job {
   async remarkOnShakenNodes(courier = this.writer, ifReplaced = 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.'): Promise<void> {
     if (this.isHalted()) return
     for (const { node, why } of await courier.primaryCheck.doubts()) this.remark({ text: why === 'replaced' ? ifReplaced : 'No sentinel answered, so it could not be checked whether this server is still the primary.', node, isGap: true })
+  }
+
+  get #breach(): string | undefined {
+    return this.options.target?.breach ?? this.options.source.breach
+  }
+
+  #abortOnBreach(): void {
+    const breach = this.#breach
+    if (breach !== undefined) this.abort(breach)
   }
 
   async #walkOnce(options: Omit<KeyWalkOptions, 'speed'>): Promise<WalkProgress> {
@@ -166,7 +185,8 @@ export class Job {
   }
 
   get #state(): JobReport['state'] {
-    if (this.#isStopped) return this.isOver ? 'stopped' : 'stopping'
+    if (this.#isStopped && !this.isOver) return 'stopping'
+    if (this.#isStopped && !this.#isAborted) return 'stopped'
     if (this.isOver) return this.isFlawless ? 'complete' : 'incomplete'
     return this.#isChecking || this.checkedShare !== undefined ? 'checking' : 'working'
   }

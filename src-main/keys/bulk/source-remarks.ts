@@ -1,8 +1,10 @@
 import { readDatabases } from '../../explorer/reach/databases.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
+import { ask } from './evictions.ts'
 import type { Job } from './job.ts'
-import { type SourceState, stateAt } from './source-state.ts'
+import { isUnknownCommand } from './replies.ts'
+import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
 
 const MOST_NAMED = 32
 /** Without INFO, a smaller fall is put down to clients and expiries. */
@@ -29,10 +31,16 @@ async function watchSource(job: Job): Promise<() => Promise<void>> {
     await Promise.all(states.map(async (before) => {
       // A node that no longer answers is reported as one that has failed.
       const now = source.staysPrimary(before.node) ? await stateAt(source, before.node) : undefined
-      if (now !== undefined) for (const text of [...replicaGaps(before, now), ...losses(before, now)]) job.remark({ text, node: before.node, isGap: true })
+      if (now !== undefined) for (const text of [...replicaGaps(before, now), ...losses(before, now), ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
     }))
     await remarkOnOtherDatabases(job)
   }
+}
+
+/** A server that doesn't know HPTTL is read as one whose fields can't expire, but the command may only be renamed. */
+async function unreadFieldExpiries(job: Job, { node, hasExpiringFields }: SourceState): Promise<string[]> {
+  const [reply] = hasExpiringFields ? await ask(job.options.source, node, [['HPTTL', 'slotscope:draft:none', 'FIELDS', '1', 'none']]) : []
+  return reply?.type === 'error' && isUnknownCommand(reply.message) ? ['This server has hash fields that expire, but no HPTTL, so their expiries are missing.'] : []
 }
 
 function replicaGaps({ node, replication }: SourceState, { replication: now }: SourceState): string[] {
@@ -45,7 +53,7 @@ function replicaGaps({ node, replication }: SourceState, { replication: now }: S
 function losses(before: SourceState, now: SourceState): string[] {
   const figure = (count: number): string => count.toLocaleString('en-US')
   const evictedCount = (now.evictedCount ?? NaN) - (before.evictedCount ?? NaN)
-  const wipes = [...(now.wipeCounts ?? [])].filter(([name, count]) => count > (before.wipeCounts?.get(name) ?? Infinity)).map(([name]) => name)
+  const wipes = wipesBetween(before, now)
   const [countBefore = NaN, countNow = NaN] = [before.keyCount, now.keyCount]
   const isTold = evictedCount >= 0 && before.wipeCounts !== undefined && now.wipeCounts !== undefined
   return [

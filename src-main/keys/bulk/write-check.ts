@@ -7,6 +7,7 @@ import { EvictionWatch } from './evictions.ts'
 import type { Job } from './job.ts'
 import { KeyWriter, type WriteResult, type Written } from './key-writer.ts'
 import type { Origin } from './ledger.ts'
+import { WipeWatch } from './wipe-watch.ts'
 
 /** When this much is remembered, the keys so far are read back early. */
 const MOST_BYTES = 48 * 1024 * 1024
@@ -28,12 +29,14 @@ interface Entry {
 /** Lets `write` write keys, and then checks what has become of them and of the target's other keys, also if it fails halfway. */
 export async function withCheckedWrites(job: Job, { replaces, tellsNew = false }: { replaces: boolean; tellsNew?: boolean }, write: (writer: KeyWriter, check: WriteCheck) => Promise<void>): Promise<void> {
   const evictions = await EvictionWatch.begin(job)
-  const check = new WriteCheck(job)
+  const wipes = await WipeWatch.begin(job)
+  const check = new WriteCheck(job, wipes)
   try {
     await write(new KeyWriter(job.writer, replaces, tellsNew || evictions.countsKeys), check)
   } finally {
     await check.finish((share) => (job.checkedShare = share))
     await evictions.end(check.addedCount)
+    await wipes.end()
   }
   await job.remarkOnShakenNodes()
 }
@@ -43,13 +46,15 @@ export class WriteCheck {
   /** New keys that are still there, as far as is known. */
   addedCount = 0
   readonly #job: Job
+  readonly #wipes: WipeWatch
   /** By their names at the target. */
   #unchecked = new Map<Bytes, Entry>()
   readonly #samples = new Map<Bytes, Entry>()
   #uncheckedBytes = 0
 
-  constructor(job: Job) {
+  constructor(job: Job, wipes: WipeWatch) {
     this.#job = job
+    this.#wipes = wipes
   }
 
   record(origin: Origin, result: WriteResult): void {
@@ -67,7 +72,8 @@ export class WriteCheck {
     this.#uncheckedBytes += ENTRY_BYTES + origin.key.length + written.key.length + 8 * written.fieldExpiries.length
   }
 
-  async readBackIfFull(): Promise<void> {
+  async afterBatch(): Promise<void> {
+    await this.#wipes.stopIfSwapped()
     if (this.#uncheckedBytes < MOST_BYTES) return
     const intact = await this.#readBack(this.#takeUnchecked())
     const step = Math.ceil(intact.length / SAMPLE_COUNT)

@@ -221,7 +221,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
       expect(await copyWhile(async () => {
         await server.crash()
         server = await startNode('redis-8.8', server.port, ['--save', ''], server.folder)
-      })).toEqual(expect.arrayContaining(['incomplete', containing('while it was read')]))
+      })).toEqual(expect.arrayContaining(['incomplete', containing('it has restarted')]))
     } finally {
       await server.stop()
     }

@@ -1,0 +1,39 @@
+import type { Job } from './job.ts'
+import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
+
+/** Notices commands that empty or exchange the database that a job writes to. */
+export class WipeWatch {
+  readonly #job: Job
+  readonly #before: readonly SourceState[]
+
+  private constructor(job: Job, before: readonly SourceState[]) {
+    this.#job = job
+    this.#before = before
+  }
+
+  static async begin(job: Job): Promise<WipeWatch> {
+    const { reach } = job.writer
+    const states = await Promise.all(reach.primaries.map((node) => stateAt(reach, node)))
+    return new WipeWatch(job, states.flatMap((state) => (state?.wipeCounts === undefined ? [] : [state])))
+  }
+
+  /** After SWAPDB the same socket leads to other keys. Clusters don't have that command. */
+  async stopIfSwapped(): Promise<void> {
+    if (this.#job.writer.reach.topology.kind === 'cluster') return
+    if ((await this.#wipes()).some(({ name }) => name === 'SWAPDB')) this.#job.abort('SWAPDB ran on this server, so the database may hold other keys than those that the job was confirmed for.')
+  }
+
+  async end(): Promise<void> {
+    for (const { name, node } of await this.#wipes()) this.#job.remark({ text: `${name} ran on this server during the job, so what was written may be lost.`, node, isGap: true })
+  }
+
+  /** A node that no longer answers is reported as one that has failed. */
+  async #wipes(): Promise<{ readonly name: string; readonly node: SourceState['node'] }[]> {
+    const { reach } = this.#job.writer
+    const found = await Promise.all(this.#before.map(async (before) => {
+      const now = !this.#job.isHalted() && reach.staysPrimary(before.node) ? await stateAt(reach, before.node) : undefined
+      return now === undefined ? [] : wipesBetween(before, now).map((name) => ({ name, node: before.node }))
+    }))
+    return found.flat()
+  }
+}
