@@ -113,6 +113,8 @@ const OF_FILES: readonly Rule[] = [
   [/^it has a field or member twice.*$/, '同一个字段或成员出现两次，且值不同'],
   [/^it looks like a row, but stands above the header.*$/, '这一行像是数据，却在表头之上；请把表头移到最前，或删除这一行'],
   [/^this file joins exports of different databases.*$/, '此文件拼接了不同数据库或哨兵组的导出；请分别导入。'],
+  [/^This file was exported from database (\S+) of the Sentinel group (.+)\.$/, (db, group) => `此文件导出自哨兵组 ${group} 的数据库 ${db}。`],
+  [/^This file was exported from database (\S+)\.$/, (db) => `此文件导出自数据库 ${db}。`],
   [/^it repeats the header$/, '这一行与表头相同'],
   [/^a later line has the same key$/, '后面有一行的键与它相同'],
   [/^the file has to be chosen again$/, '请重新选择文件。'],

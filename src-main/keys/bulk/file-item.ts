@@ -19,6 +19,8 @@ export type FileItem =
   /** What the header says. */
   | { readonly columns: TableColumns }
   | { readonly madeAtMs: number }
+  /** Where the export was made, unless in database 0 without a Sentinel group. */
+  | { readonly origin: string }
 
 /** Reads one format. @throws BulkRefusal if the rest of the file can't be read */
 export interface ItemParser {

@@ -79,7 +79,7 @@ class Intake {
       } else if ('repeatsHeader' in item) this.#job.ledger.recordLine(item.line, undefined, undefined, { outcome: 'skipped', reason: 'it repeats the header' })
       else if ('flaw' in item) this.#job.remark({ text: item.flaw, isGap: true })
       else if ('columns' in item) this.#takeColumns(item.columns)
-      else this.#ageMs = Math.max(0, Date.now() - item.madeAtMs)
+      else if ('madeAtMs' in item) this.#ageMs = Math.max(0, Date.now() - item.madeAtMs)
     }
     if (!this.#job.isHalted()) await this.#flush()
   }

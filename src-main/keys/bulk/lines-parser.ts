@@ -1,5 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { bytesFromText } from '../../engine/text.ts'
 import { type FileItem, FLAWS, FORMAT_NAME, FORMAT_VERSION, type ItemParser } from './file-item.ts'
+import { shownName } from './ledger.ts'
 import type { Piece } from './piece.ts'
 import { MOST_LINE_CHARS, pieceOfJson } from './piece-json.ts'
 import { BulkRefusal, KeyTrouble } from './trouble.ts'
@@ -51,7 +53,7 @@ export class LinesParser implements ItemParser {
     this.#awaitsEnd = true
     this.#keyCount = 0
     const madeAtMs = typeof madeAt === 'string' ? Date.parse(madeAt) : NaN
-    return Number.isNaN(madeAtMs) ? items : [...items, { madeAtMs }]
+    return [...items, ...(Number.isNaN(madeAtMs) ? [] : [{ madeAtMs }]), ...originOf(db, group)]
   }
 
   #end({ keyCount, isComplete }: Record<string, unknown>): FileItem[] {
@@ -84,6 +86,11 @@ export class LinesParser implements ItemParser {
     this.#broken = open.last.key
     return [{ line: open.line, key: open.last.key, bad: PARTS_MISSING }]
   }
+}
+
+function originOf(db: unknown, group: unknown): FileItem[] {
+  if (typeof db !== 'number' || (db === 0 && typeof group !== 'string')) return []
+  return [{ origin: `This file was exported from database ${db}${typeof group === 'string' ? ` of the Sentinel group ${shownName(bytesFromText(group))}` : ''}.` }]
 }
 
 export function jsonIn(text: string, trouble: string): unknown {

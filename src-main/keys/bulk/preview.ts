@@ -24,6 +24,7 @@ export class Preview {
   readonly #spareNames = new Set<string>()
   #walk: KeyWalk | undefined
   #file: FilePreview | undefined
+  #origin: string | undefined
   #keyCount = 0
   #isOver = false
   #isStopped = false
@@ -54,7 +55,7 @@ export class Preview {
           noteOddities(item, seen, findings)
           this.#take(item, this.#file)
         }
-        this.#note({ remarks: findings.remarks })
+        this.#note({ remarks: [...(this.#origin === undefined ? [] : [{ text: this.#origin, isGap: false }]), ...findings.remarks] })
       }
       spool.isReadable = true
     } catch (error) {
@@ -73,6 +74,7 @@ export class Preview {
   #take(item: FileItem, { flaw, badCount, firstBad, expiringCount, expiredCount }: FilePreview): void {
     if ('flaw' in item) this.#note({ flaw: flaw ?? item.flaw })
     else if ('bad' in item) this.#note({ badCount: badCount + 1, firstBad: [...firstBad, { line: item.line, reason: item.bad }].slice(0, MOST_BAD_LINES) })
+    else if ('origin' in item) this.#origin = item.origin
     else if ('columns' in item || 'madeAtMs' in item) this.#note(item)
     else if ('piece' in item && !item.piece.hasMore) {
       const { key, value, expiresAtMs } = item.piece

@@ -69,6 +69,11 @@ describe.skipIf(isKindMissing(KIND, 'values in bulk work'))('bulk work', () => {
     expect([await target.client.keys('*'), await target.client.hgetall('app:h'), await target.client.ttl('app:h')]).toEqual([['app:h'], { f: 'v' }, -1])
   })
 
+  it('names the database and the group of a file before it is imported', async () => {
+    const { file } = await lab.previewOf(target.id, Buffer.concat([Buffer.from('{"format":"slotscope-keys","version":1,"db":3,"group":"orders"}\n'), HASH]))
+    expect(file?.remarks.map(({ text }) => text)).toEqual(['This file was exported from database 3 of the Sentinel group orders.'])
+  })
+
   it('begins no draft that could not expire', async () => {
     await emptied()
     const job = await lab.import(await lab.connectAs(target, '~* +@all -@keyspace +dbsize'), HASH)
