@@ -1,5 +1,5 @@
+import { allDirectives } from '../engine/check-config.ts'
 import type { Directive } from '../engine/config/directive.ts'
-import { allDirectives } from '../engine/config/directives.ts'
 
 /** Written even where they have their defaults, because those who deploy look for them. */
 const ALWAYS = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']

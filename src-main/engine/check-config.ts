@@ -10,6 +10,7 @@ import { LineError, openCore } from './sentinel/core/open-core.ts'
 /* What a node would say to lines of a configuration, without a node and without files. */
 
 export { readCommandLine } from './config/command-line.ts'
+export { allDirectives } from './config/directives.ts'
 
 /** Nothing that is drawn while lines are checked is kept. */
 const NO_CHANCE: Random = { uint32: () => 0, below: () => 0, hex: (length) => '0'.repeat(length) }
