@@ -35,8 +35,8 @@ export class Gate implements Session {
     return this.#session.isBlocked
   }
 
-  get outlivesNodes(): boolean {
-    return this.#session.outlivesNodes
+  get awaitedLink(): Session['awaitedLink'] {
+    return this.#session.awaitedLink
   }
 
   get heldBytes(): number {

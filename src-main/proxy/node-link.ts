@@ -4,7 +4,7 @@ import { requestBytes } from '../engine/resp/request-bytes.ts'
 import { ConnectFailure, failureOfError } from '../explorer/connect-failure.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import { checkIdentity } from '../explorer/connect/node-identity.ts'
-import type { NodeStream } from '../explorer/connect/node-stream.ts'
+import { abort, type NodeStream } from '../explorer/connect/node-stream.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { inTime } from '../explorer/in-time.ts'
 import { noteOwnSocket } from '../explorer/own-sockets.ts'
@@ -147,7 +147,8 @@ export class NodeLink {
   close(failure: ConnectFailure = new LinkClosed(this.address)): void {
     if (this.#failure !== undefined) return
     this.#failure = failure
-    this.#stream?.destroy()
+    if (this.#stream !== undefined && this.#waiters.size > 0) abort(this.#stream)
+    else this.#stream?.destroy()
     this.#cutter = new ReplyCutter()
     this.#early.length = 0
     this.#output = ''

@@ -18,6 +18,8 @@ const LEAST_PAUSE_MS = 100
 const REFRESH_EVERY_MS = 2000
 /** A hostile server could name addresses without end. */
 const MOST_NODES = 4000
+/** Each mistyped command asks for the table of commands, which is large. */
+const COMMANDS_EVERY_MS = 1000
 const SEARCH_EVERY_MS = 1000
 /** How many nodes are asked at once whether they see a working cluster. */
 const SEARCHED_NODES = 5
@@ -52,6 +54,8 @@ export class SlotMap {
   #betterConnection: NodeConnection | undefined
   #searchedAtMs = -Infinity
   #searchCount = 0
+  #commandsAtMs = -Infinity
+  #readingCommands: Promise<void> = Promise.resolve()
   #connection: NodeConnection | undefined
   #reading: Promise<unknown> = Promise.resolve()
   #nextReading: Promise<void> | undefined
@@ -149,6 +153,16 @@ export class SlotMap {
       await (this.#reading = this.#readFromAny())
     })
     return this.#nextReading
+  }
+
+  /** For a command that the table lacks: the servers may have been upgraded, or have loaded a module. If no node answers, the old table stays. */
+  refreshCommands(): Promise<void> {
+    if (performance.now() - this.#commandsAtMs < COMMANDS_EVERY_MS) return this.#readingCommands
+    this.#commandsAtMs = performance.now()
+    return (this.#readingCommands = this.refresh(0).then(async () => {
+      const table = CommandTable.fromReply((await this.#connection?.send(['COMMAND']).catch(noReply)) ?? { type: 'nil' })
+      if (table.size > 0) this.commands = table
+    }))
   }
 
   /** For a command that no node serves. The table may come from a node that is cut off from the others, so one is sought that is not. */

@@ -2,7 +2,7 @@ import { isLoopback, isThisMachine, sameAddress } from '../address.ts'
 import type { TlsSettings } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import { NatMap, type NatEntry } from './nat-map.ts'
-import { openTcp, type NodeStream } from './node-stream.ts'
+import { noteLayer, openTcp, type NodeStream } from './node-stream.ts'
 import type { ReadOnlyGuard } from './read-only-guard.ts'
 
 /** A way through another machine. Addresses are resolved and dialled from there. */
@@ -52,7 +52,7 @@ export class NetworkPath {
     if (this.#tls === undefined) return stream
     // Loading TLS takes a fifth of the time in which a short command starts.
     const { secured } = await import('./tls-layer.ts')
-    return secured(stream, actual, this.#tls, timeoutMs)
+    return noteLayer(await secured(stream, actual, this.#tls, timeoutMs), stream)
   }
 
   get speaksTls(): boolean {

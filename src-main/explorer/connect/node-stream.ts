@@ -12,6 +12,24 @@ export interface NodeStream extends Duplex {
   setTimeout(timeoutMs: number, listener?: () => void): unknown
 }
 
+/** For streams that run over a TCP connection of this process: its socket. */
+const tcpSockets = new WeakMap<NodeStream, Socket>()
+
+/** @param layer such as TLS */
+export function noteLayer<T extends NodeStream>(layer: T, beneath: NodeStream): T {
+  const socket = tcpSockets.get(beneath)
+  if (socket !== undefined) tcpSockets.set(layer, socket)
+  return layer
+}
+
+/** Closes with a reset where it can. After an ordinary close, the system goes on resending what the other side has not received. */
+export function abort(stream: NodeStream): void {
+  const socket = tcpSockets.get(stream)
+  // Node cannot reset a socket that it has begun to shut down.
+  if (socket !== undefined && !socket.destroyed && !stream.destroyed && !stream.writableEnded) socket.resetAndDestroy()
+  stream.destroy()
+}
+
 /** Connects over TCP, or to a Unix socket if the host is a path. @throws ConnectFailure also after `timeoutMs` */
 export async function openTcp(address: NodeAddress, timeoutMs: number): Promise<Socket> {
   const { host, port } = address
@@ -21,6 +39,7 @@ export async function openTcp(address: NodeAddress, timeoutMs: number): Promise<
   try {
     const socket = await firstToAnswer(await addressesOf(host, late.signal), port, late.signal)
     socket.setNoDelay(true)
+    tcpSockets.set(socket, socket)
     return socket
   } catch (error) {
     throw failureOfError(error, address)

@@ -9,6 +9,7 @@ export class ClientLinks {
   readonly #path: NetworkPath
   readonly #onTraffic: () => void
   #isPaused = false
+  #only: NodeLink | undefined
 
   /** @param onTraffic a link has received something, or has room again */
   constructor(path: NetworkPath, onTraffic: () => void) {
@@ -34,11 +35,12 @@ export class ClientLinks {
     return link
   }
 
-  /** While they are paused, replies and messages stay with the nodes. */
-  setPaused(isPaused: boolean): void {
-    if (isPaused === this.#isPaused) return
+  /** While they are paused, replies and messages stay with the nodes. @param only no other link is read */
+  setPaused(isPaused: boolean, only: NodeLink | undefined): void {
+    if (isPaused === this.#isPaused && only === this.#only) return
     this.#isPaused = isPaused
-    for (const link of this.#links) link.setPaused(isPaused)
+    this.#only = only
+    for (const link of this.#links) link.setPaused(isPaused || (only !== undefined && link !== only))
   }
 
   /** What waits for a link is never sent. Each node learns that the client has gone, and drops what it has put off, as under CLIENT PAUSE. */

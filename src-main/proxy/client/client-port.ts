@@ -60,7 +60,7 @@ export class ClientPort implements MemoryUser {
   #isCheckingLogin = false
   /** Its commands wait for a node. It is read regardless of how far ahead it is, since only that shows when it closes. */
   #isStalled = false
-  /** Its last command was forbidden. Others need not wait for what it may not do. */
+  /** Its last command was forbidden, or failed before any login. Others need not wait for what it may not do. */
   #wasRefused = false
   #ticket: Ticket | undefined
   #stallTimer: NodeJS.Timeout | undefined
@@ -111,6 +111,7 @@ export class ClientPort implements MemoryUser {
     this.#session = session
     this.#reader.start((chunk) => {
       if (this.#state !== 'open') return
+      this.presence.noteInput()
       if (!this.#isBusy) this.presence.noteProgress()
       if (!this.hasBacklog) this.#ticket = undefined
       this.#input.receive(chunk, this.#work)
@@ -127,7 +128,7 @@ export class ClientPort implements MemoryUser {
   answer(turn: Turn, reply: Bytes): void {
     if (this.isClosed) return
     this.#isStalled = false
-    this.#wasRefused = isError(reply) && /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply)
+    this.#wasRefused = isError(reply) && (!this.hasLogin || /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply))
     if (this.#wasRefused) this.#parts.closing.release(this)
     this.#output.answer(turn, reply)
     // Most clients wait for each reply. Then nothing else can go out with it.
@@ -199,6 +200,7 @@ export class ClientPort implements MemoryUser {
     const isFirst = !this.presence.hasSentAll
     if (!this.#isBusy && !this.#session!.isBlocked) return this.close()
     this.presence.noteEnd()
+    if (this.isClosed) return
     if (isFirst && !this.presence.isGone && !this.#wasRefused) this.#parts.closing.hold(this, this.#unfinishedRequests())
     this.#work()
   }
@@ -218,6 +220,8 @@ export class ClientPort implements MemoryUser {
     const isDropping = this.hasBacklog
     if (isDropping || (this.links.isConnecting && !this.isIdle)) this.#parts.onDropped()
     this.#input.clear()
+    // Nobody reads replies after a reset. Closing resets the links too, so that the system does not resend what a node has not received.
+    if (this.socket.destroyed) return this.close()
     if (isDropping) this.say(errorReply('ERR The proxy did not run this command and those after it: the connection was closed while they had to wait.'))
     this.links.end()
     this.end()
@@ -246,20 +250,20 @@ export class ClientPort implements MemoryUser {
     const { aheadBytes, waiting } = this.#input
     const isFarAhead = this.hasLogin ? waiting !== undefined && aheadBytes >= MOST_AHEAD_BYTES + this.#output.unreadBytes : aheadBytes >= MOST_BYTES_BEFORE_LOGIN
     // A client that writes a whole pipeline before it reads would wait for ever. So its requests or its replies are kept, whichever are fewer.
-    this.links.setPaused(this.#isReadingSlowly && !isFarAhead)
+    this.links.setPaused(this.#isReadingSlowly && !isFarAhead, this.#session!.awaitedLink)
     if (isFarAhead && !this.hasLogin && !this.#isBusy) void this.#checkLogin()
     const isWanted = !isFarAhead || this.#isStalled
     if (!isWanted) this.#stallTimer ??= setTimeout(() => this.#checkStall(), STALL_MS)
     if (isWanted === this.#isReading) return
     this.#isReading = isWanted
+    this.presence.noteInput()
     if (isWanted) this.socket.resume()
     else this.socket.pause()
   }
 
   #checkStall(): void {
     this.#stallTimer = undefined
-    const { isBlocked, outlivesNodes } = this.#session!
-    this.#isStalled = this.presence.isRetrying || this.links.isConnecting || (isBlocked && !this.isIdle) || (outlivesNodes && this.presence.mayHaveGivenUp)
+    this.#isStalled = this.presence.isRetrying || this.links.isConnecting || (this.#session!.isBlocked && !this.isIdle) || this.presence.mayHaveGivenUp
     this.#work()
   }
 

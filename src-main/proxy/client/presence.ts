@@ -1,7 +1,9 @@
 import type { RunningTime } from './running-time.ts'
 
-/** A client that closes after it has waited so long has given up. */
+/** A client that closes after it has waited so long for a reply has given up, even if its last requests have only just been read. */
 const GIVEN_UP_MS = 250
+/** One that has nothing more to say closes right after its last request. One that lets this time pass has waited for a reply. */
+const LAST_REQUEST_MS = 40
 /** After a close, each reply must come within this time. Other clients wait for so long, and for one reply more. */
 const STEP_MS = 1000
 /** How long replies to what was sent are still waited for. */
@@ -28,6 +30,7 @@ export class Presence {
   readonly #time: RunningTime
   readonly #events: PresenceEvents
   #progressAtMs = 0
+  #inputAtMs = 0
   #sentAllAtMs = 0
   #retryCount = 0
   #timer: NodeJS.Timeout | undefined
@@ -54,6 +57,11 @@ export class Presence {
     return this.#time.nowMs - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly()
   }
 
+  /** To be called when requests arrive, and when the client is read again after a pause. */
+  noteInput(): void {
+    this.#inputAtMs = this.#time.nowMs
+  }
+
   /** To be called when the client begins to wait, and with each reply. */
   noteProgress(): void {
     this.#progressAtMs = this.#time.nowMs
@@ -67,12 +75,13 @@ export class Presence {
 
   /** To be called at the end of the input, and at a reset. */
   noteEnd(): void {
+    const hasWaited = this.#state === 'connected' && this.#time.nowMs - Math.max(this.#inputAtMs, this.#progressAtMs) >= LAST_REQUEST_MS && !this.#events.isReadingSlowly()
     if (this.#state === 'connected') {
       this.#state = 'sent-all'
       this.#sentAllAtMs = this.#time.nowMs
       this.#timer = setTimeout(() => this.#onSilence(), STEP_MS)
     }
-    if (this.isRetrying || this.mayHaveGivenUp) this.#leave()
+    if (hasWaited || this.isRetrying || this.mayHaveGivenUp) this.#leave()
   }
 
   /** Waits before a command is tried again. @returns false if it must not be */

@@ -1,4 +1,4 @@
-const TICK_MS = 50
+const TICK_MS = 10
 
 /** A clock that stands still while the proxy does. A client has not given up just because the proxy was too busy to read its close. */
 export class RunningTime {

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { NodeLink } from '../node-link.ts'
 
 /** Works on the requests of one connection. */
 export interface Session {
@@ -9,8 +10,8 @@ export interface Session {
   take(name: string, args: readonly Bytes[]): boolean
   /** Whether it waits for something that may never come. */
   readonly isBlocked: boolean
-  /** Whether requests that wait behind a silent node could still reach another. */
-  readonly outlivesNodes: boolean
+  /** The link whose reply is next, while many later replies wait for it. The others are not read meanwhile. */
+  readonly awaitedLink: NodeLink | undefined
   readonly heldBytes: number
   /** The commands of an open transaction. */
   readonly queued: readonly (readonly Bytes[])[]

@@ -51,7 +51,7 @@ class Sent implements Attempt, Waiter {
 
 /** One connection of a client that knows clusters, with one link to one node. Passes everything on, rewrites addresses, and records each hop. */
 export class RecordingSession implements Session {
-  readonly outlivesNodes = false
+  readonly awaitedLink = undefined
   /** The node keeps a transaction's commands. */
   readonly heldBytes = 0
   readonly queued = []

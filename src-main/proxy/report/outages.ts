@@ -11,6 +11,8 @@ const MOST_KEPT = 20
 interface Outage {
   readonly node: NodeAddress
   sinceMs: number
+  /** When it was last seen not to answer. */
+  silentAtMs: number
   untilMs: number | undefined
   successor: NodeAddress | undefined
   closedConnections: number
@@ -28,9 +30,11 @@ export class Outages {
     this.#map = map
   }
 
-  /** A command that was sent at this time got no reply. */
-  noteSilence(node: NodeAddress, sentAtMs: number): void {
-    this.#outageOf(node, sentAtMs)
+  /** A command that was sent at this time has got no reply until now. */
+  noteSilence(node: NodeAddress, sentAtMs: number, nowMs: number): void {
+    this.#forgetOldSilence(node, sentAtMs)
+    const outage = this.#outageOf(node, sentAtMs)
+    if (outage !== undefined) outage.silentAtMs = nowMs
   }
 
   noteDown(node: NodeAddress, nowMs: number): void {
@@ -51,6 +55,7 @@ export class Outages {
   }
 
   noteFailover(from: NodeAddress, to: NodeAddress, nowMs: number): void {
+    this.#forgetOldSilence(from, nowMs)
     const outage = this.#open.get(from) ?? newOutage(from, nowMs)
     outage.successor = to
     this.#end(outage, nowMs)
@@ -74,6 +79,12 @@ export class Outages {
     return [...this.#ended, ...[...this.#open.values()].filter(({ isDown }) => isDown)]
   }
 
+  /** One timeout, with no command after it, does not show that the node has been silent since. */
+  #forgetOldSilence(node: NodeAddress, nowMs: number): void {
+    const outage = this.#open.get(node)
+    if (outage?.isDown === false && nowMs - outage.silentAtMs > AFTER_MS) this.#open.delete(node)
+  }
+
   /** Signs that come after a failover belong to it. */
   #outageOf(node: NodeAddress, atMs: number): Outage | undefined {
     const isPrimary = this.#map.primaries.includes(node)
@@ -91,5 +102,5 @@ export class Outages {
 }
 
 function newOutage(node: NodeAddress, sinceMs: number): Outage {
-  return { node, sinceMs, untilMs: undefined, successor: undefined, closedConnections: 0, isDown: false }
+  return { node, sinceMs, silentAtMs: sinceMs, untilMs: undefined, successor: undefined, closedConnections: 0, isDown: false }
 }

@@ -96,6 +96,19 @@ export class Courier implements Sender {
     return this.#askAny(owner ?? this.#linkedNode(), (node) => this.linkTo(node).ask(args))
   }
 
+  /** What any primary says to a command in a transaction, which is then discarded. */
+  queueOnly(args: readonly Bytes[]): Promise<Bytes> {
+    return this.#askAny(this.#linkedNode(), async (node) => {
+      const link = this.linkTo(node)
+      const begun = await link.ask(['MULTI'])
+      if (isError(begun)) return begun
+      const [reply, discarded] = await Promise.all([link.ask(args), link.ask(['DISCARD'])])
+      // Without the right to DISCARD, the link would stay in the transaction.
+      if (discarded.startsWith('-NOPERM')) link.close()
+      return reply
+    })
+  }
+
   /** @returns the error reply if the application has to log in first */
   async checkLogin(slot?: CommandFacts['slot']): Promise<Bytes | undefined> {
     const reply = await this.probe(['PING'], slot)

@@ -52,6 +52,8 @@ export class Errand implements Attempt, Waiter {
   protected readonly sender: Sender
   /** When its first attempt failed. In a pipeline, that may be long before its turn comes. */
   #failedAtMs: number | undefined
+  /** Without the right to ASKING, two nodes would redirect to each other until the slot has moved. */
+  #askingRefusal: Bytes | undefined
   #onOutcome: ((errand: Errand) => void) | undefined
 
   /** @param node if it is not the owner of the command's slot */
@@ -80,7 +82,8 @@ export class Errand implements Attempt, Waiter {
     if (sender.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
     this.link = sender.linkTo(this.node)
     for (const args of this.preparations) this.link.send(args, IGNORED)
-    if (this.asking) this.link.send(['ASKING'], IGNORED)
+    this.#askingRefusal = undefined
+    if (this.asking) this.link.send(['ASKING'], { ...IGNORED, onReply: (reply) => void (this.#askingRefusal = reply.startsWith('-NOPERM') ? reply : undefined) })
     this.write(this.link)
     if (!this.command.mayBlock) return
     sender.blockedLink = this.link
@@ -104,8 +107,9 @@ export class Errand implements Attempt, Waiter {
     }
   }
 
-  onReply(reply: Bytes): void {
+  onReply(received: Bytes): void {
     const { sender } = this
+    const reply = this.#askingRefusal !== undefined && received.startsWith('-MOVED ') ? this.#askingRefusal : received
     this.outcome = reply
     sender.replyBytes += reply.length
     if (isError(reply)) this.#failedAtMs ??= performance.now()

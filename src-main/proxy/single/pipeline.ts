@@ -3,11 +3,14 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { Turn } from '../client/client-output.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
 import { Fifo } from '../fifo.ts'
+import type { NodeLink } from '../node-link.ts'
 import { errorReply, failureReply, isError } from '../replies.ts'
 import type { Courier } from './courier.ts'
 import type { Errand } from './errand.ts'
 
+const MOST_WAITING_BYTES = 1024 ** 2
 const NOSCRIPT = /^-NOSCRIPT No matching script\.( Please use EVAL\.)?\r\n$/
+const EVAL_FORBIDDEN = /^-NOPERM .* to run the 'eval(_ro)?' command/
 const OVERTAKEN = errorReply('TRYAGAIN A node turned this command away, and then ran a later one on the same key. It has not run.')
 
 interface Flight {
@@ -37,6 +40,13 @@ export class Pipeline {
     this.#courier = courier
   }
 
+  /** The link of the first command, while many replies wait behind it. A retry may need any link. */
+  get awaitedLink(): NodeLink | undefined {
+    if (this.#courier.replyBytes < MOST_WAITING_BYTES || this.#isRetrying) return undefined
+    const first = this.#flights.first?.errand
+    return first?.outcome === undefined ? first?.link : undefined
+  }
+
   /** @returns false if the command has to wait */
   send(command: CommandFacts, slot: number): boolean {
     const { version } = this.#courier.parts.map
@@ -59,7 +69,9 @@ export class Pipeline {
     scripts.noteReply(name, args, reply)
     if (inFull === undefined || (await hasReturnedNoScript(errand, inFull))) return reply
     const second = this.#courier.errand({ ...errand.command, args: inFull })
-    return second.finish().finally(() => second.release())
+    const secondReply = await second.finish().finally(() => second.release())
+    // A user without the right to EVAL loads the script as it would without the proxy.
+    return EVAL_FORBIDDEN.test(secondReply) ? reply : secondReply
   }
 
   /** Nodes run side by side. Another client could see a write before an earlier one that went to another node. */

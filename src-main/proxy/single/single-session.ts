@@ -22,7 +22,6 @@ const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe
 
 /** One connection of a client that takes the cluster for a single server. */
 export class SingleSession implements Session {
-  readonly outlivesNodes = true
   isBlocked = false
   readonly #port: ClientPort
   readonly #courier: Courier
@@ -44,6 +43,10 @@ export class SingleSession implements Session {
 
   get heldBytes(): number {
     return this.#courier.replyBytes + this.#transaction.heldBytes + this.#subscriptions.heldBytes + this.#connection.heldBytes
+  }
+
+  get awaitedLink(): Session['awaitedLink'] {
+    return this.#pipeline.awaitedLink
   }
 
   get queued(): Session['queued'] {
@@ -104,7 +107,8 @@ export class SingleSession implements Session {
   #runIfLoggedIn(command: CommandFacts): Promise<Bytes> | Bytes {
     const { name, args, slot } = command
     if (name === 'client') this.#courier.parts.recorder.noteName(this.#courier.visitor, args)
-    if (this.#port.hasLogin || WITHOUT_LOGIN.has(name) || !this.#courier.parts.map.commands.accepts(args)) return this.#run(command)
+    if (!this.#courier.parts.map.commands.accepts(args)) return this.#runUnknown(command)
+    if (this.#port.hasLogin || WITHOUT_LOGIN.has(name)) return this.#run(command)
     return this.#courier.checkLogin(slot).then((refusal) => (refusal === undefined ? this.#run(command) : this.#refuse(command, refusal)))
   }
 
@@ -123,9 +127,7 @@ export class SingleSession implements Session {
 
   #run(command: CommandFacts): Promise<Bytes> | Bytes {
     const { name, args } = command
-    const { map } = this.#courier.parts
     if (name === 'quit') return this.#quit()
-    if (!map.commands.accepts(args)) return this.#runWrong(command)
     if (name === 'reset') return this.#reset()
     const subscribing = SUBSCRIBING.exec(name)
     if (this.#isOnlyListening && subscribing === null) return whileListening(command)
@@ -156,11 +158,25 @@ export class SingleSession implements Session {
     }
   }
 
-  /** A node has the right words for an unknown command or a wrong number of arguments, and runs neither. */
-  #runWrong(command: CommandFacts): Promise<Bytes> {
-    if (command.name === 'exec' && this.#transaction.isOpen) this.#transaction.discard()
+  /** A node has the right words for an unknown command or a wrong number of arguments. One that is newer than the table would run the command, though. */
+  async #runUnknown(command: CommandFacts): Promise<Bytes> {
+    const { name, args } = command
+    const { map, refusalOf } = this.#courier.parts
+    if (name === 'quit') return this.#quit()
+    await map.refreshCommands()
+    const refusal = refusalOf(args)
+    if (refusal !== undefined) return this.#refuse(command, refusal)
+    if (map.commands.accepts(args)) return this.#runIfLoggedIn(this.#noteBlocking(this.#courier.factsOf(name, args)))
+    if (!this.#transaction.isOpen) return this.#courier.ask({ ...command, mayBlock: false })
+    if (name === 'exec') this.#transaction.discard()
     this.#transaction.spoil()
-    return this.#courier.ask({ ...command, mayBlock: false })
+    const reply = await this.#courier.queueOnly(args)
+    return isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : notAvailable(command, 'in a transaction ')
+  }
+
+  #noteBlocking(command: CommandFacts): CommandFacts {
+    this.isBlocked = command.mayBlock
+    return command
   }
 
   #quit(): Bytes {

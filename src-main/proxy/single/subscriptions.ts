@@ -67,7 +67,7 @@ export class Subscriptions {
           this.#nameBytes += sizeBytesOf([name])
         }
         const refusal = await this.#placePatiently(kind, name)
-        if (refusal !== undefined) return this.#leaveAll(kind, added).then(() => refusal)
+        if (refusal !== undefined) return this.#takeBack(kind, added).then(() => refusal)
         confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
       }
       return confirmations
@@ -156,18 +156,41 @@ export class Subscriptions {
     return map.primaries
   }
 
+  /** @returns the confirmations, or the error of a user who may not unsubscribe */
   async #leaveAll(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
     let confirmations = ''
     for (const name of names) {
-      const links = this.#held[kind].get(name) ?? []
-      if (this.#held[kind].delete(name)) this.#nameBytes -= sizeBytesOf([name])
-      this.#leaving = kind === 's' ? name : undefined
-      // A link that is lost has no subscriptions left.
-      for (const link of links) await link.ask([`${kind}unsubscribe`, name]).catch(() => undefined)
-      this.#leaving = undefined
+      const refusal = await this.#leave(kind, name)
+      if (refusal !== undefined) return confirmations + refusal
+      this.#forget(kind, name)
       confirmations += this.#confirmation(`${kind}unsubscribe`, name, kind)
     }
     return confirmations
+  }
+
+  async #takeBack(kind: Kind, names: readonly Bytes[]): Promise<void> {
+    for (const name of names) {
+      // The other subscriptions of these links are made again.
+      if ((await this.#leave(kind, name)) !== undefined) for (const link of this.#held[kind].get(name) ?? []) link.close()
+      this.#forget(kind, name)
+    }
+  }
+
+  /** @returns a node's refusal */
+  async #leave(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
+    let refusal: Bytes | undefined
+    this.#leaving = kind === 's' ? name : undefined
+    for (const link of this.#held[kind].get(name) ?? []) {
+      // A link that is lost has no subscriptions left.
+      const reply = await link.ask([`${kind}unsubscribe`, name]).catch(() => undefined)
+      if (reply?.startsWith('-NOPERM') === true) refusal = reply
+    }
+    this.#leaving = undefined
+    return refusal
+  }
+
+  #forget(kind: Kind, name: Bytes): void {
+    if (this.#held[kind].delete(name)) this.#nameBytes -= sizeBytesOf([name])
   }
 
   #linkTo(node: NodeAddress): NodeLink {

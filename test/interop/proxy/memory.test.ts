@@ -56,6 +56,21 @@ describe.skipIf(process.platform !== 'linux' || isKindMissing('redis-7.4', 'the 
     if (mode === 'single') expect(proxy.process.output()).toMatch(/Disconnected 127.0.0.1:\d+: it held much memory while all clients together needed more than 256 MB/)
   })
 
+  it.runIf(mode === 'single')('stays within a small budget with long split commands, and with large replies from several nodes', async () => {
+    const { proxy, port } = await start('--max-memory-mb', '64')
+    const idleMb = peakMbOf(proxy)
+    const keys = Array.from({ length: 10_000 }, (_, at) => `key:${at}`)
+    const client = clientAt(port)
+    expect(await client.ask(['MSET', ...keys.flatMap((key) => [key, key])])).toBe('+OK')
+    const replies = await Promise.all(Array.from({ length: 10 }, () => clientAt(port).ask(['MGET', ...keys])))
+    expect(replies.map((reply) => reply.split('\r\n').filter((line) => line.startsWith('key:')))).toEqual(Array(10).fill(keys))
+    expect(await client.ask(['DEL', ...keys, 'key:0'])).toBe(':10000')
+    await client.say(...['a', 'b', 'c'].map((key) => ['SET', key, 'x'.repeat(100_000)]))
+    await cluster.nodes[2]!.call('client', 'pause', 1000)
+    expect(new Set((await client.say(...Array.from({ length: 600 }, (_, at) => `GET ${'abc'[at % 3]}`))).map(({ length }) => length))).toEqual(new Set([100_009]))
+    expect(peakMbOf(proxy) - idleMb).toBeLessThan(64)
+  })
+
   it('disconnects a client that needs more than its own limit, and tells it why', async () => {
     const { proxy, port } = await start('--max-client-memory-mb', '8')
     const reason = expect.stringMatching(/^-ERR The proxy has closed this connection: it needed more than the 8 MB that one client may use/)

@@ -2,9 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startSandbox } from '../../../src-main/library.ts'
 import { clusterClient } from '../../support/cluster-client.ts'
+import { startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
-import { TribCluster } from '../trib-cluster.ts'
+import { CLUSTER_ARGUMENTS, TribCluster } from '../trib-cluster.ts'
 import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
 import { LATE, RawClient } from './raw-client.ts'
 
@@ -112,6 +113,50 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail')).each(MOD
     expect([await reader.ask('GET b'), (await sent).length]).toEqual(['$2\r\n10', 30])
   })
 
+  it('has nothing run after a short timeout, although the node goes on a moment later', async () => {
+    const cluster = await startCluster(0)
+    const node = cluster.nodes[0]!
+    const impatient = clientAt(portFor(await proxyFor(mode, [cluster.address(0)]), node))
+    await impatient.ask('GET b')
+    await node.call('client', 'pause', 60_000, 'write')
+    impatient.write('INCR b')
+    await until('the node has put it off', async () => (await node.text('info', 'clients')).includes('blocked_clients:1'))
+    await delay(150)
+    impatient.close()
+    await delay(500)
+    await node.call('client', 'unpause')
+    expect(await node.call('exists', 'b')).toBe(0)
+  })
+
+  it('has nothing run of a pipeline that is longer than the proxy reads ahead', async () => {
+    const cluster = await startCluster(0)
+    const node = cluster.nodes[0]!
+    const port = portFor(await proxyFor(mode, [cluster.address(0)]), node)
+    const impatient = clientAt(port)
+    await impatient.ask('GET b')
+    await node.call('client', 'pause', 60_000, 'write')
+    await impatient.flood(['SET', 'b', 'x'.repeat(100_000)], 25)
+    await delay(1000)
+    impatient.close()
+    await until('the node has dropped it', async () => (await node.text('info', 'clients')).includes('blocked_clients:0'), 5000)
+    await node.call('client', 'unpause')
+    expect(await clientAt(port).ask('EXISTS b')).toBe(':0')
+  })
+
+  it('has its reset passed on to the node', async () => {
+    const cluster = await startCluster(0)
+    const node = cluster.nodes[0]!
+    await node.call('config', 'set', 'loglevel', 'verbose')
+    const impatient = clientAt(portFor(await proxyFor(mode, [cluster.address(0)]), node))
+    await impatient.ask('GET b')
+    await node.call('client', 'pause', 60_000, 'write')
+    expect(await impatient.ask('INCR b', 400)).toBe(LATE)
+    impatient.socket.resetAndDestroy()
+    await until('the node has seen a reset', () => node.process.output().includes('Reading from client: Connection reset by peer'), 5000)
+    await node.call('client', 'unpause')
+    expect(await node.call('exists', 'b')).toBe(0)
+  })
+
   it('has nothing run that a paused node had put off, and all that it sent without a wait for replies', async () => {
     const cluster = await startCluster(0)
     const node = cluster.nodes[0]!
@@ -136,4 +181,24 @@ it('a single endpoint follows the majority when the node that it was given is cu
   await sandbox.cut(seed.port)
   await until('it knows that it is alone', async () => (await clientAt(seed.port).ask('CLUSTER INFO')).includes('cluster_state:fail'))
   expect(await client.ask('SET b after', 25_000)).toBe('+OK')
+})
+
+describe.skipIf((['redis-7.2', 'redis-8.8'] as const).some((kind) => isKindMissing(kind, 'an upgrade behind a proxy')))('while nodes are upgraded', () => {
+  it('a single endpoint runs a new command only with its transaction', async () => {
+    const cluster = await TribCluster.start('redis-7.2', { primaries: 3 })
+    onTestFinished(() => cluster.stop())
+    const client = clientAt((await proxyFor('single', [cluster.address(0)])).port)
+    const upgrade = async ({ port, folder }: TestNode): Promise<void> => {
+      await cluster.nodes.find((node) => node.port === port)!.crash()
+      const node = await startNode('redis-8.8', port, CLUSTER_ARGUMENTS, folder)
+      onTestFinished(() => node.stop())
+      await until('it serves again', async () => (await client.say('HSET a f v', 'HSET b f v')).every((reply) => reply.startsWith(':')))
+    }
+    await upgrade(cluster.nodes[2]!)
+    await upgrade(cluster.nodes[1]!)
+    expect(await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'EXEC', 'HGET a f')).toEqual(['+OK', expect.stringMatching(/^-ERR/), expect.stringMatching(/^-EXECABORT/), '$1\r\nv'])
+    await upgrade(cluster.nodes[0]!)
+    await until('the command is queued', async () => (await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'DISCARD'))[1] === '+QUEUED')
+    expect(await client.say('HGET a f', 'MULTI', 'HGETDEL a FIELDS 1 f', 'EXEC')).toEqual(['$1\r\nv', '+OK', '+QUEUED', '*1\r\n*1\r\n$1\r\nv'])
+  })
 })

@@ -141,6 +141,24 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await consumer.say('BLPOP a 10', 'GET b')).toEqual([expect.stringContaining('job'), '$4\r\ndata'])
     })
 
+    it('says at once that a user may not follow a slot that moves', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* +@read +@write')
+      const port = await start()
+      await cluster.nodes[1]!.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
+      await cluster.nodes[0]!.call('cluster', 'setslot', 3300, 'migrating', cluster.ids[1]!)
+      onTestFinished(async () => void (await everywhere('CLUSTER SETSLOT 3300 STABLE')))
+      expect(await clientAt(port).say('AUTH app pw', 'SET b 1')).toEqual(['+OK', refused('NOPERM .*asking')])
+    })
+
+    it('gives NOSCRIPT to a user without EVAL, and keeps the subscription of one without UNSUBSCRIBE', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* &* +@all -eval -unsubscribe')
+      const port = await start()
+      const sha = (await clientAt(port).ask('SCRIPT LOAD return(7)')).slice(-40)
+      await everywhere('SCRIPT FLUSH')
+      const replies = await clientAt(port).say('AUTH app pw', `EVALSHA ${sha} 1 a`, 'SUBSCRIBE x', 'UNSUBSCRIBE', 'GET a')
+      expect(replies.slice(1)).toEqual([refused('NOSCRIPT'), expect.stringContaining('subscribe'), refused('NOPERM'), refused("ERR Can't execute 'get'")])
+    })
+
     it('has each node check the login', async () => {
       await everywhere('ACL SETUSER app on >pw ~* +@all')
       const port = await start()
