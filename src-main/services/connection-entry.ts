@@ -107,9 +107,9 @@ export class ConnectionEntry {
       db: this.#keyspace.db,
       sentinel: this.#isToSentinel ? { group: this.#group, username: this.#profile.sentinelUsername, hasPassword: Boolean(this.#sentinelCredentials?.password) } : undefined,
       kind: this.watch.topology?.kind ?? 'cluster',
-      status: this.#hasChangedCluster ? 'broken' : this.#status,
+      status: this.#status,
       statusSinceMs: this.#statusSinceMs,
-      reason: this.#hasChangedCluster ? OTHER_CLUSTER : this.#reason,
+      reason: this.#reason ?? (this.#hasChangedCluster ? OTHER_CLUSTER : undefined),
       sandboxId: this.#request.sandboxId,
       profileId: this.#request.profileId,
       environment,
@@ -255,7 +255,6 @@ export class ConnectionEntry {
     const now = membershipOf(topology)
     if (now.owners.length === 0 || isSameCluster(before, now)) return
     this.#hasChangedCluster = true
-    this.#statusSinceMs = Date.now()
     this.mark({ readOnly: true })
   }
 

@@ -75,6 +75,8 @@
     </header>
     {#if broken}
       <p class="broken" role="alert" data-testid="broken">{inSequence(app.messages.advice.silentSince(formatClock(connection.statusSinceMs).slice(0, 8)), ...(connection.reason === undefined ? [] : [app.messages.told(connection.reason)]))}</p>
+    {:else if connection.reason !== undefined}
+      <p class="broken" role="alert" data-testid="connection-notice">{app.messages.told(connection.reason)}</p>
     {:else if topology.barred !== undefined}
       <BarredNote commands={topology.barred} username={connection.username ?? 'default'} />
     {/if}
