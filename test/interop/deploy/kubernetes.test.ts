@@ -64,7 +64,13 @@ class Release {
   }
 
   showLogsOnFailure(): void {
-    onTestFailed(() => void process.stderr.write(this.kubelet.pods.map(({ object, address, log }) => `--- ${object.metadata.name} ${address}\n${log.slice(-2500)}`).join('\n')))
+    onTestFailed(async () => {
+      for (const pod of this.kubelet.pods) {
+        const log = pod.log.split('\n').filter((line) => !line.includes('unmatched pid')).join('\n')
+        const { stdout } = await pod.exec(['sh', '/etc/cluster/cli.sh', 'cluster', 'nodes'])
+        process.stderr.write(`--- ${pod.object.metadata.name} ${pod.address}\n${stdout}${log.slice(-2500)}\n`)
+      }
+    })
   }
 
   async close(): Promise<void> {
@@ -154,19 +160,6 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       await release.untilReady()
     })
 
-    it.runIf(IS_THOROUGH)('takes a new export with other settings and another replica, and a restart right after it', SLOW, async () => {
-      release.showLogsOnFailure()
-      const { lab, kubelet, application } = release
-      const other = join(lab.parent, 'other')
-      expectSuccess(await slotscope(['export', 'kubernetes', '--out', other, '--name', 'shop', '--with-tls', '--memory', '2Gi', '--replicas', '2']))
-      lab.edit('shop.yaml', /^[^]*$/g, readFileSync(join(other, 'shop.yaml'), 'utf8').replaceAll('$', '$$$$').replace('cluster-node-timeout 15000', 'cluster-node-timeout 5000'))
-      await application.expectUndisturbedBy(async () => {
-        for (const commands of lab.steps('Restart')) await release.shell(commands)
-      })
-      expect(await Promise.all(kubelet.pods.map((pod) => release.ask(pod, 'config', 'get', 'maxmemory')))).toEqual(Array(9).fill(`maxmemory\n${1024 ** 3}\n`))
-      await application.expectUndisturbedBy(() => release.shell(`kubectl scale statefulset --all --replicas=2\nkubectl wait --for=delete --timeout=2m pod shop-shard-0-2 shop-shard-1-2 shop-shard-2-2`))
-    })
-
     it.runIf(IS_THOROUGH)('keeps its keys when a primary comes back at its address with an empty volume', SLOW, async () => {
       release.showLogsOnFailure()
       const { kubelet, application } = release
@@ -188,6 +181,20 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       await kubelet.lose(kubelet.pods, () => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true }))
       await release.untilReady()
       expect([await application.countKeys(), await release.ask(kubelet.pod(name), 'role')]).toEqual([1000, expect.stringMatching(/^slave/)])
+    })
+
+    // It ends with fewer pods than the export names, and a pod with a new volume would wait for those.
+    it.runIf(IS_THOROUGH)('takes a new export with other settings and another replica, and a restart right after it', SLOW, async () => {
+      release.showLogsOnFailure()
+      const { lab, kubelet, application } = release
+      const other = join(lab.parent, 'other')
+      expectSuccess(await slotscope(['export', 'kubernetes', '--out', other, '--name', 'shop', '--with-tls', '--memory', '2Gi', '--replicas', '2']))
+      lab.edit('shop.yaml', /^[^]*$/g, readFileSync(join(other, 'shop.yaml'), 'utf8').replaceAll('$', '$$$$').replace('cluster-node-timeout 15000', 'cluster-node-timeout 5000'))
+      await application.expectUndisturbedBy(async () => {
+        for (const commands of lab.steps('Restart')) await release.shell(commands)
+      })
+      expect(await Promise.all(kubelet.pods.map((pod) => release.ask(pod, 'config', 'get', 'maxmemory')))).toEqual(Array(9).fill(`maxmemory\n${1024 ** 3}\n`))
+      await application.expectUndisturbedBy(() => release.shell(`kubectl scale statefulset --all --replicas=2\nkubectl wait --for=delete --timeout=2m pod shop-shard-0-2 shop-shard-1-2 shop-shard-2-2`))
     })
 
     it.runIf(IS_THOROUGH)('keeps its keys when it is deleted and applied again', SLOW, async () => {
