@@ -34,7 +34,8 @@ TIMEOUT=
 node=127.0.0.1:$2
 case $1 in
   live) is_live "$node" || fail 'The node does not answer.' ;;
-  *) is_ready "$node" || fail 'The cluster is not ok, or the node is not in sync.' ;;
+  # An ordinary rewrite of the append-only file leaves a replica ready, where its files tell the two apart.
+  *) if is_there /data/*/*.manifest && ! has_stale_aof /data; then is_in_sync "$node"; else is_ready "$node"; fi || fail 'The cluster is not ok, or the node is not in sync.' ;;
 esac
 `)
 }
@@ -91,7 +92,7 @@ check_node "$self"
 ! ask "$self" ping | grep -q 'Connection refused' || exit 0
 
 is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
-has_written_aof() { ! ask "$self" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
+has_written_aof() { ! is_rewriting_aof "$self"; }
 
 ${FAIL_OVER}
 # A node without slots has nothing to hand over. One that does not answer may have some.

@@ -39,12 +39,16 @@ done
 }
 
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
-export const REFUSE_WITHOUT_KEYS = `# With its id and its slots, this node would be followed although it is empty.
+export const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*}
+refuse() { fail "The primary in $folder has $1, and its replicas would copy that. Restore its append-only file, or remove $STATE to let a replica take over."; }
+# With its id and its slots, this node would be followed whatever keys it has.
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
-  folder=\${STATE%/*} aof=$(setting appendfilename "$@")
-  is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
-  is_there "$folder"/*/*.manifest "$folder/\${aof:-appendonly.aof}" ||
-    fail "The primary in $folder has no append-only file. It would start empty, and its replicas would copy that. Restore the file, or remove $STATE to let a replica take over."
+  aof=$(setting appendfilename "$@")
+  is_there "$folder"/*/*.manifest "$folder/\${aof:-appendonly.aof}" || refuse 'no append-only file. It would start empty'
+  ! has_stale_aof "$folder" || refuse 'not finished its append-only file after a sync. It would start with older keys'
+else
+  # No server reads this file again, and this node gets its keys from a primary.
+  rm -f "$folder"/*/temp-*.incr
 fi
 `
 
@@ -103,7 +107,8 @@ export function beforeStartScript(deployment: Deployment, addressOf: AddressOf):
   const shardLines = [...shards.values()].map((nodes) => nodes.map((node) => `${addressOf(node)} `).join(''))
   return clusterScript('before-start.sh', `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`, `SELF=$(own_address "$@")
 HOST=\${SELF%:*} PORT=\${SELF##*:}
-STATE=$(setting dir "$@")/nodes.conf
+dir=$(setting dir "$@")
+STATE=\${dir:-.}/nodes.conf
 
 # The server will say that its port is taken.
 ! is_live "$HOST:$PORT" || exit 0

@@ -58,11 +58,20 @@ serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found =
 
 # The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
 # A primary with neither slots nor replicas has not joined its shard yet.
-is_ready() (
+is_in_sync() (
   state=$(ask "$1" cluster info; ask "$1" info replication)
   has "$state" cluster_state:ok && has "$state" cluster_slots_assigned:16384 || exit 1
   if has "$state" role:slave; then has "$state" master_link_status:up; else has "$state" 'slave[0-9]*:.*state=online.*' || serves_slots "$1"; fi
 )
+
+is_rewriting_aof() { ask "$1" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
+# After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
+is_ready() { is_in_sync "$1" && ! { is_replica "$1" && is_rewriting_aof "$1"; }; }
+
+# is_there FILE...: whether any of them exists.
+is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
+# has_stale_aof FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
+has_stale_aof() { is_there "$1"/*/temp-*.incr; }
 
 # add_slots NODE FIRST-LAST...
 add_slots() (node=$1; shift; must "$node" cluster addslots $(for range in "$@"; do seq "\${range%-*}" "\${range#*-}"; done))

@@ -13,7 +13,7 @@ const SLOW = { timeout: 600_000 }
 const HOSTS = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
 const KINDS = { conf: kindsOr('redis-8.8'), systemd: kindsOr('redis-7.4') }
 
-describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS.conf, ...KINDS.systemd, 'redis-6.2' as const].some((kind) => isKindMissing(kind, WHAT)))('an export', () => {
+describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS.conf, ...KINDS.systemd, 'redis-6.2' as const, 'redis-7.4' as const].some((kind) => isKindMissing(kind, WHAT)))('an export', () => {
   it.each(KINDS.conf)('as redis.conf files keeps its keys through a rolling restart and a stop, on %s', SLOW, async (kind) => {
     const lab = new ExportLab(kind)
     onTestFinished(() => lab.close())
@@ -95,6 +95,31 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     await lab.follow('Start', env)
     expect([await application.countKeys(), await shell('./cli.sh -p 7000 role')]).toEqual([1000, expect.stringMatching(/^slave\n127.0.0.1\n7003\n/)])
     await until('the node sends copies again', async () => (await shell('./cli.sh -p 7000 config get repl-diskless-sync-delay')).endsWith('\n0\n'))
+  })
+
+  it('hands over to no replica whose keys are not on disk yet, and does not start one that was promoted all the same', SLOW, async () => {
+    const lab = new ExportLab('redis-7.4')
+    onTestFinished(() => lab.close())
+    const env = { REDIS_PASSWORD: PASSWORD }
+    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
+    await lab.follow('Start', env)
+    const application = new Application(lab, 'host', () => '127.0.0.1:7002')
+    const shell = async (commands: string): Promise<string> => expectSuccess(await lab.shell(commands, env))
+    await shell('./stop.sh 7003')
+    await application.fill()
+    lab.edit('conf/redis-7003.conf', 'appendonly yes', 'appendonly yes\nrdb-key-save-delay 1000000')
+    await shell('./start.sh 7003')
+    await until('the replica has the keys in memory', async () => (await shell('./cli.sh -p 7003 info replication')).includes('master_link_status:up'))
+    expect(await lab.shell('./pre-stop.sh 127.0.0.1:7000', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^No replica/) as string })
+
+    await shell('./cli.sh -p 7003 cluster failover')
+    await until('it has taken over', async () => (await shell('./cli.sh -p 7000 info replication')).includes('master_link_status:up'))
+    await shell('pid=$(cat data/7003/redis.pid)\nkill -9 $pid $(cat /proc/$pid/task/$pid/children)')
+    expect(await lab.shell('./start.sh 7003', env)).toMatchObject({ code: 1, stderr: expect.stringContaining('not finished its append-only file') as string })
+    lab.edit('conf/redis-7003.conf', 'rdb-key-save-delay 1000000', '')
+    await shell('rm data/7003/nodes.conf')
+    await lab.follow('Start', env)
+    expect(await application.countKeys()).toBe(1000)
   })
 
   it.each(KINDS.systemd)('as units on three machines keeps its keys through a rolling restart and the reboot of a machine, on %s', SLOW, async (kind) => {
