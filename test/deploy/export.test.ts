@@ -86,6 +86,25 @@ describe('pods', () => {
     expect(required({ mayShareHosts: true })).toBeUndefined()
   })
 
+  it('of a shard prefer different zones', () => {
+    expect(setOf(PLANNED).spec!.template.spec!.affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution)
+      .toMatchObject([{ podAffinityTerm: { topologyKey: 'topology.kubernetes.io/zone', labelSelector: { matchLabels: { shard: '0' } } } }])
+  })
+
+  it('have resource requests, a liveness probe and an image of one exact version', () => {
+    const { resources, livenessProbe, image } = setOf(PLANNED).spec!.template.spec!.containers[0]!
+    expect([Object.keys(resources?.requests ?? {}), livenessProbe?.exec?.command, image]).toEqual([['cpu', 'memory'], expect.arrayContaining(['live']), expect.stringMatching(/^redis:\d+\.\d+\.\d+$/)])
+  })
+
+  it('have a metrics exporter on request', () => {
+    const namesOf = (layout: Partial<Layout>): string[] => setOf(PLANNED, layout).spec!.template.spec!.containers.map(({ name }) => name)
+    expect([namesOf({}), namesOf({ withMetrics: true })]).toEqual([['server'], ['server', 'metrics']])
+  })
+
+  it('need no Job, whose template a second apply could not change', () => {
+    expect(textOf('kubernetes').match(/(?<=^kind: )(StatefulSet|Job)$/gm)).toEqual(Array(3).fill('StatefulSet'))
+  })
+
   it('are replaced when a setting changes', () => {
     expect(setOf({ ...PLANNED, settings: [...PLANNED.settings, 'appendfsync always'] }).spec!.template).not.toEqual(setOf(PLANNED).spec!.template)
   })

@@ -1,15 +1,17 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { StatefulSet } from 'kubernetes-models/apps/v1'
+import { type IStatefulSet, StatefulSet } from 'kubernetes-models/apps/v1'
 import { NetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1'
 import { PodDisruptionBudget } from 'kubernetes-models/policy/v1'
-import { ConfigMap, Service } from 'kubernetes-models/v1'
+import { ConfigMap, type IConfigMap, Service } from 'kubernetes-models/v1'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
 import { freePortRow } from '../../support/free-ports.ts'
 import { isMissing, run, slotscope } from '../../support/program.ts'
+import type { TestNode } from '../../support/redis-nodes.ts'
+import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 
 /** The slots of each primary, with the number of its replicas. */
@@ -86,6 +88,27 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
     })
     expect([...new Set(validate(text))]).toEqual(Object.keys(kinds))
     expect(() => validate(text.replace('replicas: 2', 'replicas: six'))).toThrow()
+  })
+
+  it('for Kubernetes calls a node ready only if its cluster is ok and, as a replica, it is in sync', async () => {
+    const folder = await exported('kubernetes', '--no-password')
+    const documents = parseAllDocuments(readFileSync(join(folder, 'redis-cluster.yaml'), 'utf8'))
+    const first = (kind: string): unknown => documents.find((document) => document.get('kind') === kind)!.toJS()
+    for (const [name, text] of Object.entries((first('ConfigMap') as IConfigMap).data!)) writeFileSync(join(folder, name), text)
+    const [program, ...words] = (first('StatefulSet') as IStatefulSet).spec!.template.spec!.containers[0]!.readinessProbe!.exec!.command!
+    const isReady = async ({ port }: TestNode): Promise<boolean> => (await run(program!, words.map((word) => word.replace('/etc/cluster', folder).replace(/^6379$/, String(port))))).code === 0
+    const other = await TribCluster.start('redis-server', { primaries: 3, replicas: 1 })
+    onTestFinished(() => other.stop())
+    const [primary, replica] = [other.nodes[0]!, other.nodes[3]!]
+    await until('both are ready', async () => (await isReady(primary)) && isReady(replica))
+
+    await replica.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
+    await replica.call('client', 'kill', 'type', 'master')
+    expect([await isReady(primary), await isReady(replica)]).toEqual([true, false])
+
+    await Promise.all([other.nodes[1]!, other.nodes[2]!].map((node) => node.crash()))
+    await until('the cluster is down', async () => (await primary.text('cluster', 'info')).includes('cluster_state:fail'))
+    expect([await primary.call('ping'), await isReady(primary)]).toEqual(['PONG', false])
   })
 
   it('can be made from a saved plan, and from numbers', async () => {
