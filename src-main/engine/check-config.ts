@@ -11,6 +11,7 @@ import { LineError, openCore } from './sentinel/core/open-core.ts'
 
 export { readCommandLine } from './config/command-line.ts'
 export { allDirectives } from './config/directives.ts'
+export { parseMemory } from './config/number-directive.ts'
 
 /** Nothing that is drawn while lines are checked is kept. */
 const NO_CHANCE: Random = { uint32: () => 0, below: () => 0, hex: (length) => '0'.repeat(length) }
@@ -18,6 +19,14 @@ const NO_CHANCE: Random = { uint32: () => 0, below: () => 0, hex: (length) => '0
 /** Whether a node passes over this setting of another version without looking at its value. */
 export function isSkipped(name: string): boolean {
   return skippedAs(name, ['']) !== undefined
+}
+
+export function isCommand(name: Bytes): boolean {
+  return [false, true].some((isSentinel) => commandsOf({ isSentinel }).catalogue.find(name) !== undefined)
+}
+
+export function isAclCategory(name: Bytes): boolean {
+  return name === 'all' || commandsOf({ isSentinel: false }).catalogue.inCategory(name) !== undefined
 }
 
 /** The name by which a sentinel knows what follows `sentinel` in a line. */

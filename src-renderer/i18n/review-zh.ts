@@ -99,6 +99,9 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'older-replica': () => '这台服务器比它可能要复制的服务器旧，可能无法读取对方的快照。请统一版本。',
   'node-failing': () => '写入这份内容时，这些节点已故障或无法访问。',
   'keys-not-kept': (path) => `${path} 不在持久卷上，因此容器或 Pod 被替换后键会丢失。`,
+  'no-persistence': () => '没有任何数据保存到磁盘。主节点重启后为空，其副本也会随之清空。请设置 appendonly yes。',
+  'tiny-value': (setting) => `此值过小，无法正常工作（${setting}）。请检查单位：大小以字节计，超时以毫秒计。`,
+  'over-memory-limit': (limit) => `maxmemory 不低于容器的内存限制（${limit}），服务器在达到它之前就会被终止。请调低它，或提高限制。`,
   'removes-data': (path) => `脚本在启动时删除 ${path}，因此服务器可能会丢失它的键或集群信息。`,
   'old-state': (file) => `这些文件中有旧集群的 ${file}。创建命令会拒绝这样的节点，其中的地址也可能已过时。`,
   'open-slot': (slot) => `槽 ${slot} 正处于迁移中途。如果没有迁移在进行，请运行 slotscope trib fix。`,
@@ -117,6 +120,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'template': () => '这是模板。请检查由它生成的文件；Helm chart 请检查 helm template 的输出。',
   'operator': (kind) => `这个 ${kind} 的服务器由 Operator 创建，具体方式未知。`,
   'run-time-step': (step) => `${step} 的结果取决于运行中的系统。`,
+  'script-fails': () => '就能读到的部分而言，它的命令以错误结束。此后的内容未被跟踪。',
   'edited-export': () => '它与 slotscope export 写出的内容不同。导出的脚本、探针和钩子依据服务器的回复行事，因此不知道它们是否仍然有效。',
   'unread-part': (part) => `没有分析 ${inChinese(part)}。`,
 }

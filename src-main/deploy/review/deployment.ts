@@ -1,4 +1,5 @@
 import { asciiLower } from '../../engine/ascii.ts'
+import { parseMemory } from '../../engine/check-config.ts'
 import type { Store } from './file-tree.ts'
 import { Findings } from './findings.ts'
 import type { OpenedFiles } from './opened-files.ts'
@@ -170,6 +171,11 @@ export function isStandIn(ip: string): boolean {
 
 export function valueOf({ directives }: Pick<Settings, 'directives'>, name: string): string | undefined {
   return directives.get(name)?.[0] || undefined
+}
+
+/** 0 if it is not set, or not known. */
+export function bytesOf(server: Settings, name: string): number {
+  return Number(parseMemory(valueOf(server, name) ?? '0') ?? 0)
 }
 
 export function isOn(server: Pick<Settings, 'directives'>, name: string): boolean {

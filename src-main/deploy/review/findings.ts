@@ -82,6 +82,9 @@ const WARNINGS: Wordings<WarningCode> = {
   'failing-command': (command) => `A script runs ${command} without a file, so it changes nothing. A variable may be misspelt.`,
   'state-not-kept': (path) => `${path} is not on a persistent volume, so a pod that is replaced has forgotten its cluster and its keys.`,
   'keys-not-kept': (path) => `${path} is not on a persistent volume, so the keys are gone when the container or pod is replaced.`,
+  'no-persistence': () => 'Nothing is saved to disk. A primary that restarts comes back empty, and its replicas copy that. Set appendonly yes.',
+  'tiny-value': (setting) => `This is too small to work with (${setting}). Check its unit: sizes count in bytes, and timeouts in milliseconds.`,
+  'over-memory-limit': (limit) => `maxmemory is not below the container's memory limit (${limit}), so the server is killed before it gets there. Lower it, or raise the limit.`,
   'removes-data': (path) => `A script removes ${path} at the start, so the server may forget its keys or its cluster.`,
   'old-state': (file) => `${file} of an earlier cluster is among the files. The create command refuses such nodes, and its addresses may be out of date.`,
   'older-replica': () => 'This server is older than one that it may have to copy, and may not be able to read its snapshot. Use one version for all.',
@@ -106,6 +109,7 @@ const UNJUDGED: Wordings<UnjudgedCode> = {
   'operator': (kind) => `An operator makes the servers of this ${kind}, and how is not known.`,
   'unread-part': (part) => `${part} was not followed.`,
   'run-time-step': (step) => `What comes of ${step} depends on the running system.`,
+  'script-fails': () => 'As far as it can be read, its command ends with an error. What would come after that was not followed.',
   'edited-export': () => 'This is not as slotscope export wrote it. The export\'s scripts, probes and hooks act on what servers reply, so whether they still work is not known.',
 }
 

@@ -54,6 +54,8 @@ export class Machine implements System {
   #stoppedScript: string | undefined
   /** Whether it starts a server or gives one its role. */
   isInvolved = false
+  /** Whether it sends a server a command that changes it. */
+  changesServer = false
   /** Whether something keeps it from ending after its last server has gone into the background. */
   isHeld = false
   /** Whether a server in the foreground keeps the script from going on. */
@@ -69,6 +71,10 @@ export class Machine implements System {
     const { environment, folder, hasOtherVariables, hostname } = this.setup
     const scope = caller?.files === this.files ? caller.scope.copy() : new Scope(new Map([['HOSTNAME', hostname], ...environment]), folder, hasOtherVariables)
     return new ScriptReader(this, scope, caller?.depth).start(words, caller ?? topContext(this))
+  }
+
+  get isExport(): boolean {
+    return this.setup.deployment.isExport
   }
 
   program(name: string): Program | undefined {

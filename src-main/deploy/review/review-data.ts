@@ -13,11 +13,12 @@ export type WarningCode =
   | 'inside-address' | 'sentinel-inside-address' | 'docker-desktop-name' | 'open-to-all' | 'few-primaries' | 'not-created' | 'standalone' | 'spare-port' | 'probe-port' | 'ignored-variable'
   | 'taken-from' | 'taken-dockerfile' | 'made-by-script' | 'few-sentinels' | 'no-replica' | 'monitors-nothing' | 'shared-sentinel-file' | 'no-masterauth-after-failover'
   | 'same-data-file' | 'failing-command' | 'state-not-kept' | 'node-failing' | 'open-slot' | 'older-replica' | 'keys-not-kept' | 'removes-data' | 'old-state'
+  | 'no-persistence' | 'tiny-value' | 'over-memory-limit'
 
 /** A part that the review did not understand, and so says nothing about. */
 export type UnjudgedCode =
   | 'missing-file' | 'unset-variable' | 'unknown-value' | 'unknown-setting' | 'unknown-image' | 'unknown-command' | 'unread-script' | 'no-server-found' | 'elsewhere' | 'which-machine'
-  | 'unused-file' | 'other-deployment' | 'template' | 'operator' | 'unread-part' | 'run-time-step' | 'edited-export'
+  | 'unused-file' | 'other-deployment' | 'template' | 'operator' | 'unread-part' | 'run-time-step' | 'edited-export' | 'script-fails'
 
 export type ReviewCode = ProblemCode | WarningCode | UnjudgedCode
 

@@ -37,6 +37,22 @@ describe('a primary with a replica and three sentinels', () => {
     ['sentinel.conf', 'shop pw', 'shop pw\nsentinel announce-ip localhost', [`announces-loopback ${SENTINELS} localhost`]],
     ['compose.yaml', 'image: redis:7.2', 'image: redis:6.0', ['refused-setting sentinel.conf line 1, sentinel resolve-hostnames: Redis 6.0 has no such setting']],
     ['compose.yaml', 'redis-sentinel /data', 'redis-sentinel /conf', [`sentinel-file ${SENTINELS}`, `shared-sentinel-file ${SENTINELS} sentinel.conf`]],
+    ['compose.yaml', 'command: --requirepass', 'command: --save "" --requirepass', ['no-persistence main']],
+    ['compose.yaml', 'command: --requirepass', 'command: --save "" --appendonly yes --requirepass', []],
+    ['compose.yaml', 'main 6379', 'main 6379 --save ""', ['no-persistence copy']],
+    ['compose.yaml', 'main 6379', 'main 6379 --maxmemory 4', ['tiny-value copy maxmemory 4']],
+    ['sentinel.conf', 'shop pw', 'shop pw\nsentinel down-after-milliseconds shop 5', [`tiny-value ${SENTINELS} down-after-milliseconds shop 5`]],
+    ['compose.yaml', 'command: --replicaof', 'mem_limit: 256m, command: --maxmemory 1gb --replicaof', ['over-memory-limit copy 256 MiB']],
+    ['compose.yaml', 'command: --replicaof', 'mem_limit: 2g, command: --maxmemory 1gb --replicaof', []],
+    ['compose.yaml', 'command: --replicaof', 'restart: allways, command: --replicaof', ['unread-part copy restart: allways']],
+    ['compose.yaml', 'command: --replicaof', 'healthcheck: { interval: 10, timeout: 1m30s }, command: --replicaof', ['unread-part copy healthcheck.interval: 10']],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command FLUSHAL x', ['unread-part copy rename-command FLUSHAL']],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command KEYS x --rename-command KEYS y', ['unread-part copy rename-command KEYS']],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command FLUSHALL x --user app on +@read -keys +config|get', []],
+    ['compose.yaml', 'main 6379', 'main 6379 --user app on +@reed', ['refused-setting copy --user: there is no category @reed']],
+    ['compose.yaml', 'main 6379', 'main 6379 --user app on +gett', ['unknown-setting copy user']],
+    ['compose.yaml', 'main 6379', 'main 6379 --unixsocket /var/run/redis/r.sock', ['missing-file copy /var/run/redis/']],
+    ['compose.yaml', 'main 6379', 'main 6379 --unixsocket /sockets/r.sock', ['no-such-file copy /sockets/']],
     ['compose.yaml', 'replicas: 3', 'replicas: 2', ['few-sentinels watch-1,watch-2 2']],
     ['compose.yaml', '6379 --requirepass pw --masterauth pw', '6379 --requirepass pw', ['no-masterauth copy']],
     ['compose.yaml', ' --masterauth pw', '', ['no-masterauth-after-failover main']],
@@ -52,6 +68,19 @@ it('knows Bitnami\'s replicas and sentinels', () => {
   watch: { image: bitnami/redis-sentinel, scale: 3, environment: [REDIS_MASTER_HOST=main, REDIS_MASTER_PASSWORD=pw] }` }
   expect(reviewOf(files)).toMatchObject({ findings: [], shape: { primaries: 1, replicas: 1, sentinels: 3 } })
   expect(found(edited(files, 'compose.yaml', 'REDIS_MASTER_HOST=main, ', ''))).toEqual([`unknown-primary ${SENTINELS} redis:6379`])
+})
+
+it('checks the users of an ACL file', () => {
+  const files = { 'compose.yaml': 'services: { a: { image: "redis:7.2", command: --aclfile /u.acl, volumes: ["./u.acl:/u.acl"] } }', 'u.acl': 'user app on >x ~* +@read (+set ~a*)\n' }
+  expect(found(files)).toEqual(['standalone a'])
+  expect(found(edited(files, 'u.acl', 'read', 'reed'))).toContain('refused-setting u.acl line 1, user: there is no category @reed')
+  expect(found(edited(files, 'compose.yaml', '--aclfile', '--user b on --aclfile'))).toContain('refused-setting a --user: users cannot be declared here and in an aclfile')
+})
+
+it('finds a container at the address of its gateway', () => {
+  const compose = 'services: { a: { image: redis, networks: { n: { ipv4_address: 172.20.0.1 } } } }\nnetworks: { n: { ipam: { config: [{ subnet: 172.20.0.0/24 }] } } }'
+  expect(found({ 'compose.yaml': compose })).toContain('same-address a,networks.n.gateway 172.20.0.1')
+  expect(found({ 'compose.yaml': compose.replace('/24', '/24, gateway: 172.20.0.254') })).toEqual(['standalone a'])
 })
 
 it('does not take files for several machines for a clash of ports', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { found, reviewOf } from './reviewing.ts'
+import { edited, found, reviewOf } from './reviewing.ts'
 import { SCRIPTS } from './shell-scripts.ts'
 
 const inContainer = (script: string, more: Record<string, string> = {}) => ({ 'compose.yaml': 'services: { a: { image: "redis:7.2", command: bash /in/go.sh, volumes: [".:/in"] } }', 'go.sh': script, ...more })
@@ -25,6 +25,42 @@ describe('a script that would not work', () => {
   it('with Windows line ends', () => {
     expect(found({ 'Dockerfile': 'FROM redis\r\nCOPY go.sh /\r\nCMD ["/go.sh"]\r\n', 'go.sh': '#!/bin/sh\r\nredis-server\r\n' })).toContain('crlf-script Dockerfile go.sh')
   })
+})
+
+describe('a command after a step that may fail is read', () => {
+  const FLUSH = 'redis-cli -h main flushall'
+  const beside = (script: string, image = 'redis:7.2') => ({
+    'compose.yaml': `services: { main: { image: "redis:7.2" }, copy: { image: "redis:7.2", command: --replicaof main 6379 }, job: { image: "${image}", command: bash /in/go.sh, volumes: [".:/in"] } }`,
+    'go.sh': `up() { redis-cli -h main ping; }\n${script}`,
+  })
+
+  it.each([
+    `for i in {1..10}; do up; if [[ $? -eq 0 ]]; then break; fi; done; if [[ $i -eq 10 ]]; then exit 0; fi; ${FLUSH}`,
+    `for i in 1 2 3; do up && break; [ $i = 3 ] && exit 0; done; ${FLUSH}`,
+    `n=0; while [ $n -lt 5 ]; do up && break; n=$((n + 1)); done; [ $n -lt 5 ] || exit 0; ${FLUSH}`,
+    `await() { for i in 1 2; do up && return; done; exit 0; }; await; ${FLUSH}`,
+    `ok=no; check() { if up; then ok=yes; return; fi; }; check; [ $ok = no ] || ${FLUSH}`,
+    `down=no; for i in 1; do up || { down=yes; continue; }; done; [ $down = no ] || ${FLUSH}`,
+    `while :; do up || continue; break; done; ${FLUSH}`,
+    `n=0; until up; do n=$((n + 1)); [ $n -lt 3 ] || ${FLUSH}; done`,
+    `n=0; while :; do up && break; n=$((n + 1)); [ $n -lt 50 ] || ${FLUSH}; done`,
+    `for i in {1..30}; do up; [ $i -lt 30 ] || ${FLUSH}; done`,
+    `check() { if up; then if up; then return 1; fi; fi; true; }; check || ${FLUSH}`,
+    `(up || exit 1; true) || ${FLUSH}`,
+    `for i in 1; do up; done || ${FLUSH}`,
+    `set -o pipefail; up | cat || ${FLUSH}`,
+    `cat /in/marker.conf || ${FLUSH}`,
+    `ls /marker && exit 0; ${FLUSH}`,
+    `old=no; ls /marker && old=yes; [ $old = yes ] || ${FLUSH}`,
+    `for file in $(ls /markers); do exit 0; done; ${FLUSH}`,
+  ])('%s', (script) => expect(found(beside(script))).toContain('run-time-step job flushall'))
+
+  it('also in an image without a server', () => expect(found(beside(FLUSH, 'debian'))).toContain('run-time-step job flushall'))
+  it('or else the script is said to fail', () => expect(found(beside(`[ -n "$NOT_SET" ] || exit 1; ${FLUSH}`))).toEqual(['script-fails job']))
+  it('and a value with a default stays one value', () => {
+    expect(found(inContainer('ls / && pw=$(cat /run/secrets/pw || echo none) && echo "requirepass $pw" > r.conf && redis-server r.conf'))).toEqual(['standalone a'])
+  })
+  it('and a wait by itself is right', () => expect(found(beside('for i in {1..30}; do up && break; sleep 1; done'))).toEqual([]))
 })
 
 describe('a Dockerfile', () => {
@@ -52,6 +88,7 @@ it('follows docker run and docker exec, also in a Makefile', () => {
     'Makefile': 'PORT := 6379\ncreate:\n\t@docker exec -it n1 redis-cli --cluster create n1:$(PORT) n2:$(PORT) \\\n\t  $$(docker inspect -f "{{.IPAddress}}" n3):$(PORT)\n',
   }
   expect(reviewOf(files)).toMatchObject({ findings: [], shape: { primaries: 3, replicas: 0 } })
+  expect(found(edited(files, 'up.sh', 'redis:7', '-m 64m --restart allways redis:7 --maxmemory 1gb'))).toEqual(['over-memory-limit n1,n2,n3 64 MiB', 'unread-part n1,n2,n3 restart: allways'])
 })
 
 describe('what is not understood is never passed as right', () => {
@@ -78,8 +115,12 @@ describe('what is not understood is never passed as right', () => {
     ['until redis-cli -h nobody ping; do sleep 1; done', 'run-time-step'],
     ['until redis-cli -p 1 ping; do sleep 1; done', 'run-time-step'],
     ['set -e; sed -i s/a/b/ /tmp/none.conf; :', 'run-time-step'],
+    ['for a in 1; do for b in 1; do break 2; done; done', 'unread-script'],
+    ['go() { nc -z other 1 || return; redis-server --port 9 --dir /tmp & }; go', 'run-time-step'],
     ['. /opt/more.sh', 'run-time-step'],
     ['pkill redis-server', 'run-time-step'],
+    ['echo \'save ""\' >> /in/redis.conf', 'no-persistence'],
+    ['echo cluster-node-timeout 15 >> /in/redis.conf', 'tiny-value'],
     ['rm -rf /data/*', 'removes-data'],
     ['valkey-cli -v', 'missing-program'],
     ['select x in a; do :; done', 'unread-script'],

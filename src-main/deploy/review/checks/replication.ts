@@ -37,8 +37,15 @@ export function checkReplication(deployment: Deployment): Roles {
     const [needed, count] = [Number(valueOf(server, 'min-replicas-to-write')), [...primaryOf.values()].filter((primary) => primary === server).length]
     if (role === 'primary' && !isOpen && server.startedBy !== undefined && !deployment.hasOutsiders && needed > count) findings.add('too-few-replicas', [server.name], `${needed} > ${count}`)
   }
+  // A sentinel may make any replica the primary.
+  const mayLead = (role: ReviewedNode['role']): boolean => role === 'primary' || role === 'cluster' || (role === 'replica' && watches.length > 0)
+  for (const [server, role] of roles) if (mayLead(role) && savesNothing(server)) findings.add('no-persistence', [server.name])
   for (const [{ name }, role] of roles) if (role === 'standalone' && !findings.has('cluster-off')) findings.add('standalone', [name])
   return roles
+}
+
+function savesNothing(server: Server): boolean {
+  return server.isWhole && server.directives.get('save')?.[0] === '' && asciiLower(valueOf(server, 'appendonly') ?? 'no') === 'no'
 }
 
 function checkReplica(deployment: Deployment, replica: Server): Server | undefined {

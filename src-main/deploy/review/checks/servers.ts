@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import { isLoopback } from '../../../explorer/address.ts'
-import { type Deployment, isClustered, isOn, isStandIn, listeningPorts, type Ping, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
+import { bytesOf, type Deployment, isClustered, isOn, isStandIn, listeningPorts, type Ping, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
 import { shownPath } from '../opened-files.ts'
 import type { ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
@@ -13,6 +13,7 @@ export function checkServers(deployment: Deployment): void {
   for (const server of deployment.servers.filter(({ isWhole }) => isWhole)) {
     checkListening(deployment, server)
     checkTls(deployment, server)
+    checkUnits(deployment, server)
     reportUnread(deployment, server)
     const ports = listeningPorts(server)
     for (const port of ports.filter((each, at) => each > 0 && ports.indexOf(each) !== at)) deployment.findings.add('same-port', [server.name], port)
@@ -22,6 +23,17 @@ export function checkServers(deployment: Deployment): void {
   for (const ping of deployment.pings) checkPing(deployment, ping)
   checkSharedFiles(deployment, 'stateFile', ({ isSentinel }) => (isSentinel ? 'shared-sentinel-file' : 'same-nodes-file'))
   if (!deployment.findings.has('same-nodes-file')) checkSharedFiles(deployment, 'dataFile', () => 'same-data-file')
+}
+
+const LEAST_MAXMEMORY_BYTES = 1_000_000
+const LEAST_TIMEOUT_MS = 100
+
+/** Values that the server takes, but that were meant as megabytes or seconds. */
+function checkUnits({ findings }: Deployment, server: Server): void {
+  const maxmemoryBytes = bytesOf(server, 'maxmemory')
+  if (maxmemoryBytes > 0 && maxmemoryBytes < LEAST_MAXMEMORY_BYTES) findings.add('tiny-value', [server.name], `maxmemory ${valueOf(server, 'maxmemory')}`)
+  const timeouts = [['cluster-node-timeout', isClustered(server) ? valueOf(server, 'cluster-node-timeout') : undefined], ...server.sentinelLines.filter(([option]) => /^(down-after-milliseconds|failover-timeout)$/.test(option!))]
+  for (const words of timeouts) if (Number(words.at(-1)) < LEAST_TIMEOUT_MS) findings.add('tiny-value', [server.name], words.join(' '))
 }
 
 /** Settings that change who is reached or takes over, in ways that are not followed. */

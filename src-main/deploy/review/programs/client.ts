@@ -41,7 +41,10 @@ export function followClient(machine: Machine, call: Call): Status {
     deployment.hasRolesSetLater = true
     machine.isInvolved = true
   } else if (CHANGES_NO_SERVER.test(command) && !options.has('--eval')) return ask(machine, call, { host, port, command, options })
-  else if (machine.setup.image !== undefined || (command !== '' && !command.startsWith('shutdown'))) machine.findings.add('run-time-step', [by], stepOf(command) || posix.basename(call.program))
+  else if (machine.setup.image !== undefined || (command !== '' && !command.startsWith('shutdown'))) {
+    machine.findings.add('run-time-step', [by], stepOf(command) || posix.basename(call.program))
+    machine.changesServer = true
+  }
   return printUnknown(call)
 }
 

@@ -53,9 +53,11 @@ function storedPath(files: FileTree, seenPath: string | undefined): StoredPath |
 
 /** Only of the official images is it known which files and folders they have. */
 function checkPaths({ files, findings }: Machine, server: Server, folder: string): void {
-  const logFile = valueOf(server, 'logfile')
-  for (const path of [folder, ...(logFile === undefined ? [] : [posix.dirname(posix.resolve(folder, logFile))])]) {
-    if (!isUnknown(path) && !files.hasFolder(path) && files.locate(path).mount === undefined && files.has(`${path}/redis`) === false) findings.add('no-such-file', [server.name], `${path}/`)
+  const written = ['logfile', 'unixsocket'].map((name) => valueOf(server, name)).filter((each) => each !== undefined)
+  for (const path of [folder, ...written.map((file) => posix.dirname(posix.resolve(folder, file)))]) {
+    if (isUnknown(path) || files.hasFolder(path) || files.locate(path).mount !== undefined) continue
+    if (files.has(`${path}/redis`) === false) findings.add('no-such-file', [server.name], `${path}/`)
+    else if (/^(\/var)?\/run\//.test(path)) findings.add('missing-file', [server.name], `${path}/`)
   }
   for (const path of FILE_SETTINGS.map((name) => valueOf(server, name)).filter((each) => each !== undefined)) {
     if (files.has(posix.resolve(folder, path)) === false) reportAbsent(posix.resolve(folder, path), { name: server.name, files, findings })

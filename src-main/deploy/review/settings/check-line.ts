@@ -1,4 +1,5 @@
-import { isSkipped, refusalOfLine } from '../../../engine/check-config.ts'
+import { asciiLower } from '../../../engine/ascii.ts'
+import { isAclCategory, isCommand, isSkipped, refusalOfLine } from '../../../engine/check-config.ts'
 import { quoted } from '../../../engine/resp/quoted.ts'
 import { bytesFromText } from '../../../engine/text.ts'
 import { isUnknown } from '../unknown.ts'
@@ -26,15 +27,26 @@ export function refusalOf(name: string, words: readonly string[], reader: LineRe
   if (name === 'loadmodule' && words.length > 0) return reader.hasModules ? undefined : NOT_KNOWN
   // What Sentinel, replicas and cluster tools do without these commands is not looked at.
   if (name === 'rename-command' && /^(cluster|psync|replconf|info|ping|replicaof|slaveof)$/i.test(words[0] ?? '')) return NOT_KNOWN
+  // A command that is not known here is misspelt, or one of a newer server or a module.
+  if (name === 'rename-command' && words.length === 2 && !words.some(isUnknown) && (!isCommand(words[0]!) || isCommand(words[1]!))) return NOT_KNOWN
   const reason = parsersRefusal(name, words, reader)
   // This one is only a setting of `slotscope node`.
   if (reason === UNKNOWN_NAME || name === 'atomic-slot-migration') return unknownName(name, words, reader)
   if (version !== undefined && lacksSetting(version, name)) return `${versionText(version)} has no such setting`
   if (words.some(isUnknown) || takesNewerValue(version, [name, ...words].join(' ')) || (name === 'save' && isBefore(version, 700))) return undefined
   if (name === 'user' && reason !== undefined) return /Unknown command/i.test(reason) || words.some((word) => /^(db=|alldbs|resetdbs)/.test(word)) ? NOT_KNOWN : 'a rule is not valid'
+  if (name === 'user') return refusalOfRights(words.slice(1), reader)
   const refusal = reason ?? (isSkipped(name) ? refusalOfSkipped(name, words) : refusalOfAddress(name, words, version))
   if (refusal !== undefined && words.some((word) => word.startsWith('#'))) return 'a comment must have a line of its own'
   return refusal !== undefined && isNewerThanKnown(version) ? NOT_KNOWN : refusal
+}
+
+/** The parser lets unknown names pass, for a module may bring them. The server stops once the modules are loaded. */
+function refusalOfRights(rules: readonly string[], { version, hasModules, loadsModules = false }: LineReader): string | typeof NOT_KNOWN | undefined {
+  const names = rules.flatMap((rule) => (rule.startsWith('(') ? rule.split(' ') : rule)).flatMap((rule) => /^\(?[+-]([^|)]+)/.exec(asciiLower(rule))?.[1] ?? [])
+  const odd = names.find((name) => !(name.startsWith('@') ? isAclCategory(name.slice(1)) : isCommand(name)))
+  if (odd === undefined) return undefined
+  return odd.startsWith('@') && version !== undefined && !hasModules && !loadsModules && !isNewerThanKnown(version) ? `there is no category ${odd}` : NOT_KNOWN
 }
 
 function parsersRefusal(name: string, words: readonly string[], { answers }: LineReader): string | undefined {

@@ -3,7 +3,7 @@ import { asciiLower, asciiTrim } from '../../../engine/ascii.ts'
 import { currentSentinelOption, readCommandLine, refusedSentinelLine } from '../../../engine/check-config.ts'
 import { splitInlineArguments } from '../../../engine/resp/inline.ts'
 import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
-import type { FileTree } from '../file-tree.ts'
+import type { FileTree, StoredFile } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { OpenedFiles, shownPath } from '../opened-files.ts'
 import { isUnknown, PERHAPS, unknown } from '../unknown.ts'
@@ -61,7 +61,11 @@ export function readSettings(start: Start): Settings & { readonly configFile: st
   const directives = checkedDirectives(others, start)
   const sentinelLines = checkedSentinelLines(ofSentinel, { ...start, isSentinel }, reader.isWhole)
   const aclFile = directives.get('aclfile')?.[0]
-  const users = aclFile ? usersIn(start.files.read(posix.resolve(reader.folder, aclFile))?.text) : others.filter(({ words }) => words[0] === 'user').map(({ words }) => words.slice(1))
+  const declared = others.filter(({ words }) => words[0] === 'user')
+  const ofFile = aclFile ? userLinesIn(start.files.read(posix.resolve(reader.folder, aclFile)), aclFile) : undefined
+  if (aclFile && declared[0]?.isCertain === true) start.findings.add('refused-setting', [declared[0].source], `${placeOf(declared[0])}: users cannot be declared here and in an aclfile`)
+  checkedDirectives([...others.filter(({ words }) => words[0] === 'loadmodule'), ...(ofFile ?? [])], start)
+  const users = (aclFile ? ofFile : declared)?.map(({ words }) => words.slice(1))
   return { directives, sentinelLines, users, isSentinel, isWhole: reader.isWhole, configFile, folder: reader.folder }
 }
 
@@ -153,6 +157,7 @@ function checkedDirectives(lines: readonly Line[], start: Start): Settings['dire
     // The words before a comment say what was meant, which keeps one mistake from looking like several.
     const end = refusal === undefined ? -1 : line.words.findIndex((word) => word.startsWith('#'))
     const values = valuesOf(end === -1 ? line : { ...line, words: line.words.slice(0, end) }, name, start, 1)
+    if (name === 'rename-command' && directives.has(`${name} ${asciiLower(words[0] ?? '')}`)) start.findings.add('unread-part', [line.source], `${name} ${words[0]}`)
     if (name === 'rename-command') directives.set(`${name} ${asciiLower(words[0] ?? '')}`, values)
     else directives.set(name, /^(bind|replicaof)$/.test(name) ? values.flatMap((value) => value.split(' ')) : values)
   }
@@ -181,7 +186,7 @@ function checkedSentinelLines(lines: readonly Line[], start: Start, isWhole: boo
   return lines.map((line) => [optionOf(line), ...valuesOf(line, optionOf(line), start, 2)])
 }
 
-function usersIn(aclText: string | undefined): string[][] | undefined {
-  const lines = aclText?.split(/\r\n|\r|\n/).map((line) => asciiTrim(line).split(/[ \t]+/))
-  return lines?.some(([first]) => isUnknown(first!)) === false ? lines.filter(([first]) => first === 'user').map((words) => words.slice(1)) : undefined
+function userLinesIn(aclFile: StoredFile | undefined, path: string): Line[] | undefined {
+  const lines = aclFile?.text.split(/\r\n|\r|\n/).map((line, at) => ({ words: asciiTrim(line).split(/[ \t]+/), source: aclFile.origin ?? path, where: `line ${at + 1}`, isCertain: true }))
+  return lines?.some(({ words }) => isUnknown(words[0]!)) === false ? lines.filter(({ words }) => words[0] === 'user') : undefined
 }

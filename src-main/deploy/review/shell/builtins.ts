@@ -25,6 +25,7 @@ const set: Program = ({ args, scope }) => {
   else if (/^[^-+]/.test(args[0] ?? '')) scope.args = args
   for (const [at, option] of options.entries()) if (/^[-+][a-z]*a/.test(option) || options[at + 1] === 'allexport') scope.exportsAll = option.startsWith('-')
   for (const [at, option] of options.entries()) if (/^[-+][a-z]*e/.test(option) || options[at + 1] === 'errexit') scope.exitsOnError = option.startsWith('-')
+  for (const [at, option] of options.entries()) if (options[at + 1] === 'pipefail') scope.hasPipefail = option.startsWith('-')
   return true
 }
 

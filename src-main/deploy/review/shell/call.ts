@@ -39,6 +39,8 @@ export type Program = (call: Call) => Status
 /** The container or machine on which a script would run. */
 export interface System {
   readonly files: FileTree
+  /** Whether the scripts are judged by their checksums. */
+  readonly isExport: boolean
   /** What stands for a program, if the review knows it. */
   program(name: string): Program | undefined
   /** For every other program. */

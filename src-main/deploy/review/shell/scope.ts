@@ -24,6 +24,7 @@ export class Scope {
   exportsAll = false
   /** `set -e`. */
   exitsOnError = false
+  hasPipefail = false
   folder: string
   /** Whether there may be variables that no file names, as in the user's own shell. */
   isOpen: boolean

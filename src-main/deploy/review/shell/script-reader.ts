@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { isUnknown, NotFollowed, unknown } from '../unknown.ts'
+import { isUnknown, NotFollowed, PERHAPS, unknown } from '../unknown.ts'
 import { BUILTINS } from './builtins.ts'
 import { type Call, type Context, not, type Status, type Stream, type System } from './call.ts'
 import { both, either, holds } from './conditions.ts'
@@ -16,8 +16,12 @@ type Jump = 'exit' | 'return' | 'break' | 'continue'
 
 const MOST_DEPTH = 300
 const MOST_ROUNDS = 1000
-/** A loop that has only asked servers so many times in a row is waiting for them. Scripts do that for each pair of nodes. */
+const MOST_TRIES = 20
+/** A loop that has only asked servers so many times in a row is waiting for them. Exports do that for each pair of nodes. */
 const MOST_IDLE_ROUNDS = 10
+const JUMP = /^(exit|return|break|continue)$/
+/** The output of `cat file || echo default` is one value, and not two lines. */
+const UNKNOWN_OR_DEFAULT = new RegExp(`^(⟦[^⟧]*⟧\n)${PERHAPS}.*\n$`)
 const SHELL = /^(ba|a|da|z)?sh$/
 /** Programs that run the rest of their words, and the number of their own operands. */
 const WRAPPERS: ReadonlyMap<string, number> = new Map([['sudo', 0], ['nohup', 0], ['env', 0], ['time', 0], ['tini', 0], ['dumb-init', 0], ['setsid', 0], ['command', 0], ['gosu', 1], ['su-exec', 1], ['timeout', 1]])
@@ -38,8 +42,10 @@ export class ScriptReader implements Expanding {
   #jump: Jump | undefined
   #lastStatus: Status = true
   #context: Context
-  /** Whether a way has left the current loop or function under a condition that is not known. */
-  #mayHaveLeft = false
+  /** The ways that have left a loop or function under a condition that is not known. They go on where it ends. */
+  readonly #left: { readonly jump: Jump; readonly scope: Scope }[] = []
+  /** How many ways have ended the script under such a condition. */
+  #exitCount = 0
   /** What the variables were that the current function has declared `local`. */
   #locals: SavedVariable[] | undefined
 
@@ -58,7 +64,7 @@ export class ScriptReader implements Expanding {
   outputOf(command: Command): string {
     const output = { text: '' }
     this.#lastStatus = this.#subshell(command, { ...this.#context, output, isOutputCertain: true, isOutputUsed: true, isBackground: false })
-    return output.text
+    return output.text.replace(UNKNOWN_OR_DEFAULT, '$1')
   }
 
   glob(pattern: string): string[] {
@@ -80,10 +86,10 @@ export class ScriptReader implements Expanding {
     this.#system.spend(1 + (this.scope.variables.size + this.scope.functions.size) / 100)
     if (this.#depth >= MOST_DEPTH) throw new NotFollowed('commands that are nested too deeply')
     const outer = this.#context
-    this.#context = context
+    this.#context = this.#left.length > 0 ? { ...context, isCertain: false } : context
     this.#depth++
     try {
-      this.#lastStatus = this.#dispatch(command, context)
+      this.#lastStatus = this.#dispatch(command, this.#context)
       this.scope.variables.set('?', [this.#lastStatus === undefined ? unknown('status') : this.#lastStatus ? '0' : '1'])
       return this.#lastStatus
     } finally {
@@ -103,8 +109,8 @@ export class ScriptReader implements Expanding {
       case 'background': return this.#subshell(command.body, { ...context, isBackground: true }) ?? true
       case 'redirected': return this.#redirected(command.body, command.redirects, context)
       case 'if': return this.#branch(this.#run(command.condition, context), command.body, command.otherwise, context)
-      case 'while': return this.#while(command, context)
-      case 'for': return this.#for(command, context)
+      case 'while': return this.#until('break', () => this.#while(command, context))
+      case 'for': return this.#until('break', () => this.#for(command, context))
       case 'case': return this.#case(command, context)
       case 'function': return this.scope.functions.set(command.name, command.body).size > 0
       case 'test': return this.#test(command)
@@ -133,17 +139,23 @@ export class ScriptReader implements Expanding {
   }
 
   #subshell(command: Command, context: Context): Status {
-    return new ScriptReader(this.#system, this.scope.copy(), this.#depth).#run(command, context)
+    return new ScriptReader(this.#system, this.scope.copy(), this.#depth).#runToEnd(command, context)
+  }
+
+  #runToEnd(command: Command, context: Context): Status {
+    const status = this.#run(command, context)
+    return this.#exitCount + this.#left.length > 0 ? undefined : status
   }
 
   #pipe(commands: readonly Command[], context: Context): Status {
     let input = context.input
+    let earlier: Status = true
     for (const command of commands.slice(0, -1)) {
       const output = { text: '' }
-      this.#subshell(command, { ...context, input, output, isOutputCertain: true, isOutputUsed: true })
+      earlier = both(earlier, this.#subshell(command, { ...context, input, output, isOutputCertain: true, isOutputUsed: true }))
       input = output
     }
-    return this.#subshell(commands.at(-1)!, { ...context, input })
+    return both(!this.scope.hasPipefail || earlier, this.#subshell(commands.at(-1)!, { ...context, input }))
   }
 
   #andOr({ kind, left, right }: Of<'and' | 'or'>, context: Context): Status {
@@ -151,7 +163,7 @@ export class ScriptReader implements Expanding {
     const goesOn = kind === 'and' ? first : not(first)
     if (this.#jump !== undefined || goesOn === false) return first
     // `a && b` is mostly a sequence of steps, of which each is meant to succeed.
-    if (goesOn === true || (kind === 'and' && !isQuestion(left, this.scope))) return (kind === 'and' ? both : either)(first, this.#run(right, context))
+    if (goesOn === true || (kind === 'and' && !isQuestion(left, this.scope) && !isReaction(right))) return (kind === 'and' ? both : either)(first, this.#run(right, context))
     return (kind === 'and' ? both : either)(first, this.#oneOf([right, undefined], context)[0])
   }
 
@@ -162,73 +174,116 @@ export class ScriptReader implements Expanding {
     return one === other ? one : undefined
   }
 
-  /** Reads each way from the same start. A way that leaves, as a guard with `exit` does, has no say in what holds afterwards. */
+  /** Reads each way from the same start. A way that leaves, as a guard with `exit` does, has no say in what holds next. */
   #oneOf(ways: readonly (Command | undefined)[], context: Context): Status[] {
     const start = this.scope
     const uncertain = { ...context, isCertain: false, isOutputCertain: false }
     const results = ways.map((way) => {
       const reader = new ScriptReader(this.#system, start.copy(), this.#depth)
-      return { status: way === undefined ? undefined : reader.#run(way, uncertain), scope: reader.scope, jump: reader.#jump }
+      const status = way === undefined ? undefined : reader.#run(way, uncertain)
+      for (const each of reader.#left) this.#left.push(each)
+      this.#exitCount += reader.#exitCount
+      return { status, scope: reader.scope, jump: reader.#jump }
     })
-    const staying = results.filter(({ jump }) => jump === undefined)
-    const kept = results.filter(({ jump }) => jump === undefined || jump === 'break')
-    start.join((kept.length > 0 ? kept : results).map(({ scope }) => scope))
-    if (staying.length === 0) this.#jump = results.find(({ jump }) => jump !== 'exit')?.jump ?? 'exit'
-    this.#mayHaveLeft ||= staying.length < results.length
+    // One that ends the script is the last choice, because nothing more would be read.
+    const { jump } = results.find((each) => each.jump === undefined) ?? results.find((each) => each.jump !== 'exit') ?? results[0]!
+    for (const each of results) if (each.jump !== jump) this.#setAside(each.jump!, each.scope)
+    start.join(results.filter((each) => each.jump === jump).map(({ scope }) => scope))
+    this.#jump = jump
     return results.map(({ status }) => status)
   }
 
-  /** @returns whether the loop goes on */
-  #round(body: Command, context: Context): boolean {
-    this.#run(body, context)
-    const jump = this.#jump
-    if (jump === 'break' || jump === 'continue') this.#jump = undefined
-    return jump === undefined || jump === 'continue'
+  #setAside(jump: Jump, scope: Scope): void {
+    if (jump === 'exit') this.#exitCount++
+    else this.#left.push({ jump, scope })
+  }
+
+  /** Reads up to where a jump leads. The ways that may have taken it go on from there, even if the last way has ended the script. */
+  #until(target: Jump, read: () => Status): Status {
+    const from = this.#left.length
+    const status = read()
+    if (this.#jump === target) this.#jump = undefined
+    const ways = this.#left.splice(from)
+    for (const way of ways) if (way.jump !== target) this.#left.push(way)
+    const arrived = ways.filter(({ jump }) => jump === target).map(({ scope }) => scope)
+    if (arrived.length === 0) return status
+    if (this.#jump === undefined) arrived.unshift(this.scope)
+    else this.#setAside(this.#jump, this.scope.copy())
+    this.#jump = undefined
+    this.scope.join(arrived)
+    return undefined
+  }
+
+  #round(body: Command, context: Context): Status {
+    return this.#until('continue', () => this.#run(body, context))
+  }
+
+  /** Any number of rounds. What the first one changes, such as a count of tries, is unknown in the second. */
+  #someRounds(body: Command, step: Command, context: Context): void {
+    const round: Command = { kind: 'for', name: '_', words: [literal('')], body: { kind: 'list', commands: [body, step] } }
+    const known = (): string => JSON.stringify(this.#knownVariables('_'))
+    const before = known()
+    this.#oneOf([round, undefined], context)
+    if (known() !== before) this.#oneOf([round, undefined], context)
+  }
+
+  #knownVariables(loopVariable: string): [string, readonly string[]][] {
+    return [...this.scope.variables].filter(([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)))
   }
 
   /** What a round of a loop may have changed, apart from its own variable and what is unknown anyway. */
   #state(loopVariable: string, stream: Stream | undefined): string {
-    const known = [...this.scope.variables].filter(([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)))
-    const state = JSON.stringify([this.#system.progress.found, stream?.text.length, this.scope.args, known])
+    const state = JSON.stringify([this.#system.progress.found, stream?.text.length, this.scope.args, this.#knownVariables(loopVariable)])
     this.#system.spend(state.length / 2000)
     return state
   }
 
   #while({ condition, body, step }: Of<'while'>, context: Context): Status {
+    const leftBefore = this.#left.length + this.#exitCount
+    let status: Status = true
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const before = this.#state('', context.input)
       const { asked } = this.#system.progress
       const goesOn = this.#run(condition, context)
-      if (goesOn === false || this.#jump !== undefined) return true
+      if (goesOn === false || this.#jump !== undefined) return status
       if (goesOn === undefined) {
         // Waiting for a server is judged with the question that is put to it.
         if (this.#system.progress.asked === asked) this.#mayStop()
-        this.#oneOf([{ kind: 'for', name: '_', words: [literal('')], body }, undefined], context)
+        this.#someRounds(body, step, context)
         this.#system.keepsRunning()
         return true
       }
-      this.#mayHaveLeft = false
-      if (!this.#round(body, context)) return true
+      status = this.#round(body, context)
+      if (this.#jump !== undefined) return status
       this.#run(step, context)
+      const mayHaveLeft = this.#left.length + this.#exitCount > leftBefore
       const isEndless = before === this.#state('', context.input)
       if (isEndless) this.#system.keepsRunning()
-      if (isEndless && !context.isBackground && (!this.#mayHaveLeft || this.#system.progress.asked === asked)) this.#mayStop()
+      if (isEndless && !context.isBackground && (!mayHaveLeft || this.#system.progress.asked === asked)) this.#mayStop()
       // A loop that tries until something answers needn't be read again.
-      if (isEndless || (this.#mayHaveLeft && round >= 20)) return true
+      if (isEndless) return true
+      if (mayHaveLeft && round >= MOST_TRIES) return void this.#someRounds(body, step, context)
     }
     throw new NotFollowed(`a loop of more than ${MOST_ROUNDS} rounds`)
   }
 
   #for({ name, words, body }: Of<'for'>, context: Context): Status {
     const values = fieldsOfWords(words, this)
-    for (let [at, idleRounds, before] = [0, 0, '']; at < values.length && idleRounds < MOST_IDLE_ROUNDS; at++) {
+    // A list that is not known may be empty.
+    const start = values.every(isUnknown) ? this.scope.copy() : undefined
+    let status: Status = true
+    for (let [at, idleRounds, before] = [0, 0, '']; at < values.length && idleRounds < MOST_IDLE_ROUNDS && this.#jump === undefined; at++) {
       const { asked } = this.#system.progress
       this.scope.set(name, values[at]!)
-      if (!this.#round(body, context)) break
-      const after = this.#system.progress.asked > asked ? this.#state(name, context.output) : ''
+      status = this.#round(body, context)
+      const after = this.#system.isExport && this.#system.progress.asked > asked ? this.#state(name, context.output) : ''
       ;[idleRounds, before] = [after !== '' && after === before ? idleRounds + 1 : 0, after]
     }
-    return true
+    if (start !== undefined && (this.#jump === 'exit' || this.#jump === 'return')) {
+      this.#setAside('break', start)
+      this.#mayStop()
+    }
+    return status
   }
 
   #case({ word, branches }: Of<'case'>, context: Context): Status {
@@ -285,7 +340,7 @@ export class ScriptReader implements Expanding {
     const name = posix.basename(program)
     const body = this.scope.functions.get(program)
     if (body !== undefined) return this.#function(body, args, context)
-    if (/^(exit|return|break|continue)$/.test(program)) return this.#leave(program as Jump, args[0])
+    if (JUMP.test(program)) return this.#leave(program as Jump, args[0])
     if (program === 'eval') return this.#run(parseScript(args.join(' ')), context)
     if (program === 'exec') return args.length === 0 || this.#leave('exit', undefined, this.#call(args, context))
     if (program === 'source' || program === '.') return this.#source(args[0] ?? '', context)
@@ -318,22 +373,22 @@ export class ScriptReader implements Expanding {
   #leave(jump: Jump, code: string | undefined, status: Status = this.#lastStatus): Status {
     this.#jump = jump
     if (jump === 'exit' && !this.#context.isCertain && !this.#context.isBackground) this.#mayStop()
+    if (jump === 'break' || jump === 'continue') {
+      if (Number(code ?? 1) !== 1) throw new NotFollowed(`${jump} ${code}`)
+      return true
+    }
     return code === undefined ? status : isUnknown(code) ? undefined : code === '0'
   }
 
   #function(body: Command, args: readonly string[], context: Context): Status {
-    const outer = { args: this.scope.args, locals: this.#locals, mayHaveLeft: this.#mayHaveLeft }
+    const outer = { args: this.scope.args, locals: this.#locals, exitCount: this.#exitCount }
     this.scope.args = args
     this.#locals = []
-    this.#mayHaveLeft = false
-    const status = this.#run(body, context)
-    const isSure = !this.#mayHaveLeft
-    if (this.#jump === 'return') this.#jump = undefined
+    const status = this.#until('return', () => this.#run(body, context))
     this.scope.restore(this.#locals.toReversed())
     this.scope.args = outer.args
     this.#locals = outer.locals
-    this.#mayHaveLeft = outer.mayHaveLeft
-    return isSure ? status : undefined
+    return this.#exitCount === outer.exitCount ? status : undefined
   }
 
   #source(name: string, context: Context): Status {
@@ -343,9 +398,7 @@ export class ScriptReader implements Expanding {
       this.scope.isOpen = true
       return void this.#mayStop()
     }
-    const status = this.#run(parseScript(file.text), context)
-    if (this.#jump === 'return') this.#jump = undefined
-    return status
+    return this.#until('return', () => this.#run(parseScript(file.text), context))
   }
 
   #wrapped(args: readonly string[], operandCount: number, context: Context): Status {
@@ -389,9 +442,7 @@ export class ScriptReader implements Expanding {
     const scope = new Scope(this.scope.environment, this.scope.folder, this.scope.isOpen)
     scope.scriptPath = scriptPath
     scope.args = args.length === 1 && args[0] === unknown('arguments') ? undefined : args
-    const reader = new ScriptReader(this.#system, scope, this.#depth)
-    const status = reader.#run(parseScript(text), context)
-    return reader.#mayHaveLeft ? undefined : status
+    return new ScriptReader(this.#system, scope, this.#depth).#runToEnd(parseScript(text), context)
   }
 }
 
@@ -402,6 +453,15 @@ function withHome(word: string): string {
 
 function isNotZero(value: number): Status {
   return Number.isNaN(value) ? undefined : value !== 0
+}
+
+/** Whether the command leaves or only sets a flag, which after `&&` makes sense only if what is before it may fail. */
+function isReaction(command: Command): boolean {
+  if (command.kind === 'list') return command.commands.some(isReaction)
+  if (command.kind !== 'simple') return false
+  const first = command.words[0]?.[0]
+  if (first === undefined) return command.assignments.every(({ values }) => values.flat().every(({ kind }) => kind === 'text'))
+  return first.kind === 'text' && JUMP.test(first.text)
 }
 
 /** Whether the command asks something, so that what follows `&&` is meant to depend on the answer. */

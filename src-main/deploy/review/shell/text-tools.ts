@@ -168,11 +168,16 @@ const expr: Program = (call) => {
   return Number.isNaN(value) ? printUnknown(call) : print(call, `${value}\n`)
 }
 
+const cat: Program = (call) => {
+  const paths = optionsOf(call.args).operands.filter((path) => path !== '-')
+  print(call, inputOf(call, paths))
+  return paths.every((path) => path === '/dev/null' || call.files.has(posix.resolve(call.scope.folder, path)) === true) || undefined
+}
+
 const absolute: Program = (call) => print(call, `${posix.resolve(call.scope.folder, call.args.at(-1) ?? '')}\n`)
 
 export const TEXT_TOOLS: ReadonlyMap<string, Program> = new Map(Object.entries<Program>({
-  echo, printf, seq, envsubst, sed, grep, cut, awk, tr, head, expr,
-  cat: (call) => print(call, inputOf(call, optionsOf(call.args).operands.filter((path) => path !== '-'))),
+  echo, printf, cat, seq, envsubst, sed, grep, cut, awk, tr, head, expr,
   yes: (call) => print(call, `${call.args[0] ?? 'y'}\n`),
   pwd: (call) => print(call, `${call.scope.folder}\n`),
   dirname: (call) => print(call, `${posix.dirname(call.args.at(-1) ?? '')}\n`),

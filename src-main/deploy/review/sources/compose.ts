@@ -146,6 +146,11 @@ function checkDependencies({ findings, others, servers }: Deployment, service: S
   if (waitedFor.has(textOf(service.fields['x-service']))) findings.add('unread-part', [service.name], `depends_on: ${textOf(service.fields['x-service'])}`)
 }
 
+/** Unless it is given, Docker takes the first address that it may assign. */
+function gatewayOf(config: unknown): string {
+  return textOf(at(config, 'gateway')) || textOf(at(config, 'ip_range') ?? at(config, 'subnet')).replace(/\.0\/\d+$/, '.1')
+}
+
 function checkSubnets({ name, fields, findings }: Service, networks: Fields): void {
   for (const [network, how] of Object.entries(fieldsOf(fields['networks']))) {
     const ip = textOf(at(how, 'ipv4_address'))
@@ -154,5 +159,6 @@ function checkSubnets({ name, fields, findings }: Service, networks: Fields): vo
     const allowed = new BlockList()
     for (const [first, bits] of subnets) allowed.addSubnet(first!, Number(bits))
     if (!allowed.check(ip)) findings.add('outside-subnet', [name], ip)
+    if (listOf(at(networks[network], 'ipam.config')).some((config) => gatewayOf(config) === ip)) findings.add('same-address', [name, `networks.${network}.gateway`], ip)
   }
 }

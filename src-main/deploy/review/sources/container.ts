@@ -1,4 +1,4 @@
-import type { Deployment, Place } from '../deployment.ts'
+import { bytesOf, type Deployment, type Place } from '../deployment.ts'
 import { FileTree, isWithin, type Mount } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { type Image, isServerImage, soundsLikeServer } from '../images.ts'
@@ -22,6 +22,8 @@ export interface Container {
   readonly mounts: readonly Mount[]
   readonly isInteractive: boolean
   readonly probes: readonly Probe[]
+  /** NaN without a limit. */
+  readonly memoryLimitBytes: number
   /** The field that makes its own files read-only, if one does. */
   readonly readOnlyField: string | undefined
   /** What was found in its description and its Dockerfile. It counts if the container is about Redis. */
@@ -30,6 +32,8 @@ export interface Container {
   readonly isSuspect: boolean
 }
 
+/** Docker's own minimum, and about what an empty server takes. */
+const LEAST_MEMORY_BYTES = 6 * 2 ** 20
 const USUAL_PORTS = [6379, 26379]
 export const WELL_KNOWN = /(^|\/)(nginx|httpd|haproxy|traefik|postgres|mysql|mariadb|mongo|rabbitmq|memcached|grafana|prometheus|node|python|php|ruby|golang|openjdk)(:|$)|insight|exporter|commander/
 
@@ -43,9 +47,10 @@ export function followContainer(deployment: Deployment, container: Container): M
   const machine = machineOf(deployment, container)
   const hadOthers = place.hasOthers
   const imageFiles = image.files.copy()
-  if (words.length > 0) machine.follow(words)
+  // Either the script fails here, or a condition was misread and the rest of it is unread.
+  if (words.length > 0 && machine.follow(words) === false && !machine.isBlocked) machine.findings.add('script-fails', [name])
   const isUnseen = image.family === 'other' && words.length === 0
-  if (!machine.isInvolved && !seemsServer(container, isUnseen) && !isServerImage(image)) {
+  if (!machine.isInvolved && !machine.changesServer && !seemsServer(container, isUnseen) && !isServerImage(image)) {
     place.hasOthers = place.kind !== 'host' || hadOthers
     deployment.others.add(name)
     if (isUnseen && !WELL_KNOWN.test(image.name)) deployment.unseenImages.set(name, image.name)
@@ -78,6 +83,11 @@ function machineOf(deployment: Deployment, container: Container): Machine {
   return new Machine({ ...container, deployment, files: new FileTree(image.files, mounts), environment: new Map([...image.environment, ...environment]), folder: folder ?? image.folder, programs: serverPrograms })
 }
 
+function checkMemory({ name, memoryLimitBytes }: Container, { servers, findings }: Machine): void {
+  if (memoryLimitBytes < LEAST_MEMORY_BYTES) findings.add('tiny-value', [name], `memory: ${memoryLimitBytes}`)
+  else if (servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) >= memoryLimitBytes) findings.add('over-memory-limit', [name], `${Math.round(memoryLimitBytes / 2 ** 20)} MiB`)
+}
+
 /** What keeps a server of a container from running, or from keeping its keys. */
 function checkServers(deployment: Deployment, container: Container, machine: Machine): void {
   const { name, image, place } = container
@@ -93,5 +103,6 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
     const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
     if (dataFile?.isPersistent === false && !isInContainer && !isReported && !findings.has('read-only-data')) findings.add('keys-not-kept', [name], dataFile.seenPath)
   }
+  checkMemory(container, machine)
   for (const probe of container.probes) checkProbe(probe, machine, machineOf(deployment.scratch(), { ...container, place: { ...place } }))
 }

@@ -4,13 +4,13 @@ import { serverPrograms } from '../programs/programs.ts'
 import type { Call, Status } from '../shell/call.ts'
 import { print, printUnknown } from '../shell/text-tools.ts'
 import { isUnknown } from '../unknown.ts'
-import { DOCKER_RUN_OPTION } from './known-fields.ts'
+import { COMPOSE_SERVICE, DOCKER_RUN_OPTION, otherFields } from './known-fields.ts'
 import { type Docker, newService } from './services.ts'
 
 /* What the user's scripts do with docker and kubectl. */
 
 const WITHOUT_VALUE = /^(-[ditTPq]+|--(detach|rm|interactive|tty|stdin|privileged|init|read-only|no-deps|publish-all|no-TTY|quiet))$/
-const LONG_NAMES: Readonly<Record<string, string>> = { '-p': '--publish', '-v': '--volume', '-e': '--env', '-w': '--workdir', '-h': '--hostname', '-u': '--user', '-l': '--label', '--net': '--network' }
+const LONG_NAMES: Readonly<Record<string, string>> = { '-p': '--publish', '-v': '--volume', '-e': '--env', '-w': '--workdir', '-h': '--hostname', '-u': '--user', '-l': '--label', '-m': '--memory', '--net': '--network' }
 
 /** The options before the first operand, and the words from there on. */
 function leadingOptions(args: readonly string[]): { readonly values: (name: string) => string[]; readonly names: string[]; readonly rest: string[] } {
@@ -67,12 +67,14 @@ function run(docker: Docker, machine: Machine, call: Call, { values, names, rest
   const known = deployment.places.flatMap(({ networks }) => [...networks.keys()]).find((each) => network.endsWith(`_${each}`))
   const fields = {
     image, ports: values('--publish'), volumes: [...values('--volume'), ...mounts], environment: values('--env'), env_file: values('--env-file'), hostname: values('--hostname')[0], extra_hosts: values('--add-host'),
+    mem_limit: values('--memory').at(-1), restart: values('--restart').at(-1),
     working_dir: values('--workdir')[0], entrypoint: values('--entrypoint')[0], command: command.length === 0 ? undefined : command, stdin_open: call.args.some((arg) => /^-[dt]*i[dt]*$|^--interactive$/.test(arg)),
     ...(network === 'host' || network.includes(':') ? { network_mode: network } : { networks: { [known ?? network]: { ipv4_address: values('--ip')[0], aliases: values('--network-alias') } } }),
   }
   const before = deployment.servers.length + deployment.creations.length
   const service = newService(name, fields, call.scope.folder, call.scope.environment)
   for (const option of names) if (!DOCKER_RUN_OPTION.test(option)) service.findings.add('unread-part', [name], option)
+  for (const field of otherFields({ restart: fields.restart, mem_limit: fields.mem_limit }, COMPOSE_SERVICE)) service.findings.add('unread-part', [name], field)
   // In Docker's own bridge, only links give names.
   if (network === 'bridge') docker.place(service).names.length = 0
   for (const [linked = '', alias = linked] of values('--link').map((link) => link.split(':'))) docker.machine(linked)?.setup.place.names.push(alias)

@@ -24,21 +24,36 @@ export function otherFields(value: unknown, known: Known, path = ''): string[] {
 }
 
 const NO = /^false$/
+const YES_OR_NO = /^(true|false|yes|no|on|off)$/i
+const COUNT = /^\d+$/
+const NUMBER = /^\d*\.?\d+$/
+const DURATION = /^(0|(\d*\.?\d+([nuµm]?s|m|h))+)$/
+const SIZE = /^(-1|\d*\.?\d+ ?[kmgt]?i?b?)$/i
 const AT_LEAST_ONE = /^(?!0$)/
 
 export const COMPOSE_FILE: Known = { 'version|name|services|networks|volumes|configs|secrets|x-.*': true }
 export const COMPOSE_NETWORK: Known = { 'ipam|name|external|attachable|labels|enable_ipv6|x-.*': true, 'driver': /^(bridge|overlay)$/, 'internal': NO }
 export const COMPOSE_VOLUME: Known = { 'name|external|labels|x-.*': true, 'driver': /^local$/ }
 export const COMPOSE_SERVICE: Known = {
-  'image|command|entrypoint|environment|env_file|configs|secrets|ports|links|hostname|container_name|extra_hosts|profiles|working_dir|stdin_open|tmpfs|read_only|cap_drop': true,
-  'x-.*|annotations|attach|cap_add|cpu.*|expose|group_add|init|label_file|labels|log.*|mem.*|oom_.*|platform|privileged|pull_.*|restart|shm_size|stop_grace_period|tty|user': true,
+  'image|command|entrypoint|environment|env_file|configs|secrets|ports|links|hostname|container_name|extra_hosts|profiles|working_dir|tmpfs|cap_drop': true,
+  'x-.*|annotations|cap_add|cpu(?!s$).*|expose|group_add|label_file|labels|log.*|mem_swappiness|oom_.*|platform|pull_refresh_after|user': true,
+  'attach|init|privileged|read_only|stdin_open|tty': YES_OR_NO,
+  'mem_limit|mem_reservation|memswap_limit|shm_size': SIZE,
+  'cpus': NUMBER,
+  'restart': /^(no|always|unless-stopped|on-failure(:\d+)?)$/,
+  'pull_policy': /^(always|never|missing|if_not_present|build|daily|weekly|every_\w+)$/,
+  'stop_grace_period': DURATION,
   'build': { 'context|dockerfile(_inline)?|args|target|labels|tags|cache_.*|network|no_cache|pull|platforms': true },
   'volumes': { 'source|target|read_only|bind|tmpfs|consistency': true, 'type': /^(bind|volume|tmpfs)$/, 'volume': { nocopy: true } },
   'networks': { '.*': { 'ipv4_address|aliases|priority': true } },
   'network_mode': /^(host|none)$|:/,
   'depends_on': { '.*': { 'restart|required': true, 'condition': /^service_(started|healthy|completed_successfully)$/ } },
-  'healthcheck': { 'test|interval|timeout|retries|start_(period|interval)|disable': true },
-  'deploy': { 'resources|restart_policy|labels|(update|rollback)_config': true, 'mode': /^replicated$/, 'replicas': AT_LEAST_ONE },
+  'healthcheck': { 'test': true, 'interval|timeout|start_(period|interval)': DURATION, 'retries': COUNT, 'disable': YES_OR_NO },
+  'deploy': {
+    'labels|(update|rollback)_config': true, 'mode': /^replicated$/, 'replicas': AT_LEAST_ONE,
+    'resources': { 'limits|reservations': { memory: SIZE, cpus: NUMBER, pids: COUNT } },
+    'restart_policy': { 'condition': /^(none|any|on-failure)$/, 'delay|window': DURATION, 'max_attempts': COUNT },
+  },
   'scale': AT_LEAST_ONE,
   'security_opt': /^no-new-privileges|unconfined$|^label/,
   'stop_signal': /(TERM|INT)$/,
@@ -47,7 +62,7 @@ export const COMPOSE_SERVICE: Known = {
   'ulimits': /^(nofile|nproc|memlock|core)$/,
 }
 
-export const DOCKER_RUN_OPTION = /^(-[ditm]+|--(detach|rm|interactive|tty|privileged|init|name|publish|expose|volume|mount|env|env-file|workdir|hostname|network|network-alias|ip|link|add-host|entrypoint|restart|label|log-.*|memory.*|cpus|user|platform|pull|cap-add|ulimit))$/
+export const DOCKER_RUN_OPTION = /^(-[dit]+|--(detach|rm|interactive|tty|privileged|init|name|publish|expose|volume|mount|env|env-file|workdir|hostname|network|network-alias|ip|link|add-host|entrypoint|restart|label|log-.*|memory.*|cpus|user|platform|pull|cap-add|ulimit))$/
 export const DOCKERFILE_KEYWORD = /^(FROM|ARG|ENV|WORKDIR|CMD|ENTRYPOINT|VOLUME|COPY|ADD|RUN|LABEL|MAINTAINER|EXPOSE|USER)$/
 export const UNIT_KEY = /^(Description|Documentation|After|Before|Wants|WantedBy|PartOf|Alias|Type|ExecStart(Pre)?|Environment(File)?|WorkingDirectory|User|Group|UMask|PIDFile|Restart(Sec)?|Timeout\w*Sec|LimitNOFILE|(State|Runtime|Logs)Directory(Mode)?|NoNewPrivileges|Standard(Output|Error)|SyslogIdentifier|RemainAfterExit)$/
 
@@ -59,13 +74,15 @@ const RESOURCES: Known = { 'requests|limits': { 'cpu|memory|(ephemeral-)?storage
 const GIVEN_FILES: Known = { 'configMap|secret': { 'name|secretName|defaultMode|items|optional': true } }
 
 export const CONTAINER: Known = {
-  'name|image|imagePullPolicy|command|args|workingDir|resizePolicy|terminationMessage.*|stdin|stdinOnce|tty|lifecycle': true,
+  'name|image|command|args|workingDir|resizePolicy|terminationMessage.*|lifecycle': true,
+  'stdin|stdinOnce|tty': YES_OR_NO,
+  'imagePullPolicy': /^(Always|IfNotPresent|Never)$/,
   'resources': RESOURCES,
   'ports': { 'name|containerPort': true, 'protocol': /^TCP$/ },
   'env': { 'name|value': true, 'valueFrom': { 'fieldRef|resourceFieldRef|(secret|configMap)KeyRef': true } },
   'envFrom': { '(secret|configMap)Ref': true },
   'volumeMounts': { 'name|mountPath|subPath|readOnly': true },
-  '(liveness|readiness|startup)Probe': { 'httpGet|\\w+Seconds|(success|failure)Threshold': true, 'exec': { command: true }, 'tcpSocket': { port: true } },
+  '(liveness|readiness|startup)Probe': { 'httpGet': true, '(initialDelay|period|timeout|terminationGracePeriod)Seconds|(success|failure)Threshold': COUNT, 'exec': { command: true }, 'tcpSocket': { port: true } },
   'securityContext': SECURITY_CONTEXT,
 }
 
@@ -74,7 +91,9 @@ export const POD: Known = {
   // An injected sidecar may take over the pod's connections.
   'metadata': { 'name|namespace|labels|creationTimestamp': true, 'annotations': /^(?!.*inject)/ },
   'spec': {
-    'containers|initContainers|hostname|subdomain|restartPolicy|automountServiceAccountToken|enableServiceLinks|shareProcessNamespace|terminationGracePeriodSeconds|imagePullSecrets': true,
+    'containers|initContainers|hostname|subdomain|automountServiceAccountToken|enableServiceLinks|shareProcessNamespace|imagePullSecrets': true,
+    'restartPolicy': /^(Always|OnFailure|Never)$/,
+    'terminationGracePeriodSeconds': COUNT,
     'serviceAccount(Name)?|priorityClassName|tolerations|nodeSelector|affinity|topologySpreadConstraints': true,
     'volumes': { ...GIVEN_FILES, 'name|emptyDir': true, 'projected': { defaultMode: true, sources: GIVEN_FILES }, 'persistentVolumeClaim': { claimName: true, readOnly: NO } },
     'securityContext': SECURITY_CONTEXT,
@@ -87,7 +106,9 @@ export const POD: Known = {
 export const WORKLOAD: Known = {
   'apiVersion|kind|metadata|status': true,
   'spec': {
-    'template|replicas|serviceName|minReadySeconds|revisionHistoryLimit|updateStrategy|strategy|progressDeadlineSeconds|backoffLimit|ttlSecondsAfterFinished': true,
+    'template|replicas|serviceName': true,
+    'minReadySeconds|revisionHistoryLimit|progressDeadlineSeconds|backoffLimit|ttlSecondsAfterFinished': COUNT,
+    'updateStrategy|strategy': { rollingUpdate: true, type: /^(RollingUpdate|OnDelete|Recreate)$/ },
     'selector': { '(?!matchExpressions).*': true },
     'podManagementPolicy': /^(Parallel|OrderedReady)$/,
     'completions|parallelism': /^1$/,

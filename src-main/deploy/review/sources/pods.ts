@@ -52,6 +52,7 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     const machine = followContainer(docker.deployment, {
       name, image, place, words, environment, hasOtherVariables, mounts, findings, hostname: textOf(spec['hostname']) || place.name, folder: textOf(container['workingDir']) || undefined, isInteractive: false,
       probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
+      memoryLimitBytes: amountOf(container, 'limits.memory') || NaN,
       readOnlyField: at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,
       isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
     })
@@ -108,12 +109,13 @@ function refusedFields(container: Fields, spec: Fields, program: string): string
   return [...Object.keys(container).filter((key) => !CONTAINER_KEY.test(key)), ...(texts.every((text) => typeof text === 'string') ? [] : ['command, args, env: 1 → "1"']), ...(mayRun ? [] : ['configMap.defaultMode: 0755'])]
 }
 
+function amountOf(container: Fields, resource: string): number {
+  const [, number, unit = ''] = /^([\d.]+)(\w*)$/.exec(textOf(at(container, `resources.${resource}`))) ?? []
+  return Number(number) * (UNITS[unit] ?? NaN)
+}
+
 function refusedResources(container: Fields): string[] {
-  const amountOf = (path: string): number => {
-    const [, number, unit = ''] = /^([\d.]+)(\w*)$/.exec(textOf(at(container, `resources.${path}`))) ?? []
-    return Number(number) * (UNITS[unit] ?? NaN)
-  }
-  return ['cpu', 'memory'].filter((name) => amountOf(`requests.${name}`) > amountOf(`limits.${name}`)).map((name) => `resources.requests.${name} > limits`)
+  return ['cpu', 'memory'].filter((name) => amountOf(container, `requests.${name}`) > amountOf(container, `limits.${name}`)).map((name) => `resources.requests.${name} > limits`)
 }
 
 /** The official images start as root. */

@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { asciiLower } from '../../../engine/ascii.ts'
 import type { Deployment, Place } from '../deployment.ts'
 import { FileTree, isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'
@@ -76,6 +77,7 @@ export class Docker {
       name, image, words, mounts, findings, place: this.place(service), hostname: textOf(fields['hostname']) || name,
       environment: new Map([...environmentFiles.flatMap((file) => [...variablesOf(file?.text ?? '')]), ...environmentOf(fields['environment'], service.variables)]),
       hasOtherVariables: service.hasOtherVariables === true || environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
+      memoryLimitBytes: sizeBytesOf(at(fields, 'deploy.resources.limits.memory') ?? fields['mem_limit']),
       readOnlyField: fields['read_only'] === true ? 'read_only' : undefined,
       probes: [{ field: 'healthcheck', words: typeof test === 'string' ? ['sh', '-c', test] : listOf(test).map(textOf).flatMap((word) => (word === 'CMD-SHELL' ? ['sh', '-c'] : word === 'CMD' ? [] : word)) }],
       isSuspect: findings.has('missing-file') || [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)) || mounts.some(({ source }) => /(redis|valkey|sentinel)[^/]*\.conf$/.test(source) && image.family === 'other' && !/proxy|nginx/.test(image.name)),
@@ -128,6 +130,12 @@ export class Docker {
     }
     return { image: builtImage(this.deployment, { name, text, context, args: environmentOf(at(build, 'args'), builder.variables), target: textOf(at(build, 'target')), findings }), dockerfile: text }
   }
+}
+
+/** A size as Docker reads it. NaN for 0, which is no limit. */
+function sizeBytesOf(size: unknown): number {
+  const [, number, unit = ''] = /^([\d.]+) ?([kmgt]?)i?b?$/.exec(asciiLower(textOf(size))) ?? []
+  return Number(number) * 1024 ** ['', 'k', 'm', 'g', 't'].indexOf(unit) || NaN
 }
 
 /** The Dockerfiles that are about a server. */
