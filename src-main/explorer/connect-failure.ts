@@ -1,6 +1,7 @@
 import type { NodeAddress } from './hop-trace.ts'
 import { formatAddress } from './address.ts'
 import type { ConnectFailureReason } from './node-trouble.ts'
+import type { ServerDoubt } from './replication/replication-data.ts'
 
 export type { ConnectFailureReason }
 
@@ -75,6 +76,11 @@ export function failureOfError(error: unknown, address: NodeAddress): ConnectFai
   return new ConnectFailure('unreachable', address, detail)
 }
 
+export function failureOfDoubt(doubt: ServerDoubt, address: NodeAddress): ConnectFailure {
+  const detail = doubt === 'other' ? 'this address leads to another server than the one that is meant' : 'it can’t be checked whether this address leads to the server that is meant'
+  return new ConnectFailure(doubt === 'other' ? 'wrong-server' : 'unproven-server', address, detail)
+}
+
 /** @returns undefined if the step fails because a node can't be used */
 export async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | undefined> {
   try {
@@ -127,6 +133,10 @@ function describeFailure(reason: ConnectFailureReason, address: NodeAddress, det
         : `The SSH server ${at} is not known yet. Its key is ${detail}; accept it if it is the right one.`
     case 'wrong-node':
       return `Another node than expected answers at ${at} (${detail}). Check the address map: two clusters must not be mixed.`
+    case 'wrong-server':
+      return `From here, ${at} leads to another server than the one that the replica or sentinel means. Connect to that server directly, or map its address.`
+    case 'unproven-server':
+      return `It can’t be checked whether ${at} leads from here to the server that the replica or sentinel means. Connect to that server directly.`
     case 'foreign':
       return `${at} is another machine than the one you connected to, so it was not asked: the server that named it may be hostile. Trust the addresses the cluster announces, or map them.`
   }

@@ -17,6 +17,9 @@ export type ConnectFailureReason =
   | 'host-key'
   /** A mapped address leads to a different node than expected. */
   | 'wrong-node'
+  /** The address that a replica or a sentinel names leads to an unrelated server, or may do so. */
+  | 'wrong-server'
+  | 'unproven-server'
   /** A machine that the user never named. It was not contacted. */
   | 'foreign'
 

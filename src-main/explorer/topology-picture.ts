@@ -1,11 +1,11 @@
 import type { ClusterNodeLine } from './cluster-nodes-text.ts'
 import { formatAddress } from './address.ts'
-import type { ConnectFailure } from './connect-failure.ts'
+import { type ConnectFailure, failureOfDoubt } from './connect-failure.ts'
 import { visibleText } from './display-text.ts'
 import type { NodeAddress } from './hop-trace.ts'
-import type { NodeProbe } from './node-probe.ts'
+import { failedProbe, type NodeProbe } from './node-probe.ts'
 import { TOLD, type ToldTrouble } from './node-trouble.ts'
-import type { ReplicationFacts } from './replication/replication-data.ts'
+import type { ReplicationFacts, ServerDoubt } from './replication/replication-data.ts'
 import { resyncOf } from './replication/resync.ts'
 import type { SentinelGroup } from './sentinel/sentinel-data.ts'
 import type { Shard, Topology, TopologyNode } from './topology.ts'
@@ -22,6 +22,8 @@ export interface Sightings {
   /** Commands that the user may not run, noticed while reading the view. */
   readonly barred?: readonly string[] | undefined
   readonly sentinelGroups?: readonly SentinelGroup[] | undefined
+  /** By node id. */
+  readonly doubts?: ReadonlyMap<string, ServerDoubt> | undefined
 }
 
 /** Builds the topology from one round. Pure: equal sightings give equal topologies. */
@@ -66,7 +68,8 @@ function numberIn(fields: ReadonlyMap<string, string>, name: string): string | u
 }
 
 function nodeOf(line: ClusterNodeLine, sightings: Sightings): TopologyNode {
-  const probe = sightings.probes.get(line.nodeId)
+  const doubt = sightings.doubts?.get(line.nodeId)
+  const probe = doubt === 'other' ? failedProbe(failureOfDoubt(doubt, line.address)) : sightings.probes.get(line.nodeId)
   const own = probe?.myself ?? line
   return {
     nodeId: line.nodeId,
@@ -86,6 +89,7 @@ function nodeOf(line: ClusterNodeLine, sightings: Sightings): TopologyNode {
     keyCount: probe?.keyCount,
     replicationLagBytes: lagOf(line, sightings.probes),
     replication: replicationOf(line, sightings),
+    doubt,
     version: probe?.version === undefined ? undefined : visibleText(probe.version),
     server: probe?.server === undefined ? undefined : visibleText(probe.server),
   }

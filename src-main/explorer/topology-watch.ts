@@ -96,7 +96,7 @@ export class TopologyWatch {
     const connectionsAs = (credentials: Credentials | undefined): WatchConnections => new WatchConnections({ path: this.path, credentials, timeoutMs: options.timeoutMs ?? 2000 })
     this.connections = connectionsAs(options.credentials)
     this.sentinelConnections = options.sentinelCredentials === undefined ? this.connections : connectionsAs(options.sentinelCredentials)
-    this.deployment = new Deployment({ connections: this.connections, sentinelConnections: this.sentinelConnections, sentinelGroup: options.sentinelGroup, onSentinelEvent: (note) => this.events.add(note) })
+    this.deployment = new Deployment({ connections: this.connections, sentinelConnections: this.sentinelConnections, sentinelGroup: options.sentinelGroup, onSentinelEvent: (note) => this.events.add(note) }, this.path)
   }
 
   /** Reads the first topology and starts watching. @throws ConnectFailure when no seed can be used */

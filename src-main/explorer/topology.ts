@@ -1,5 +1,5 @@
 import type { NodeTrouble } from './node-trouble.ts'
-import type { ReplicationFacts } from './replication/replication-data.ts'
+import type { ReplicationFacts, ServerDoubt } from './replication/replication-data.ts'
 import type { SentinelGroup } from './sentinel/sentinel-data.ts'
 
 /**
@@ -75,6 +75,8 @@ export interface TopologyNode {
   readonly replicationLagBytes: number | undefined
   /** Only without cluster mode, and only if the node answers. */
   readonly replication?: ReplicationFacts | undefined
+  /** Only without cluster mode. Its keys are neither read nor written then. */
+  readonly doubt?: ServerDoubt | undefined
   readonly version: string | undefined
   /** "slotscope", "redis" or "valkey"; undefined if unknown. */
   readonly server: string | undefined

@@ -9,6 +9,7 @@ import { Preview } from '../keys/bulk/preview.ts'
 import { reportTable } from '../keys/bulk/report-table.ts'
 import { Spool } from '../keys/bulk/spool.ts'
 import { BulkRefusal } from '../keys/bulk/trouble.ts'
+import { watchForSwap } from '../keys/bulk/wipe-watch.ts'
 import { workOf } from '../keys/bulk/work-of.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
 import type { Grounds } from './grounds.ts'
@@ -25,7 +26,7 @@ export class BulkJobs {
   readonly #jobs = new Map<string, { readonly job: Job; readonly ended: Promise<void> }>()
   readonly #previews = new Map<string, Preview>()
   /** The data that each page's dialog has counted, which is what its user confirms. */
-  readonly #counted = new Map<string, { readonly connectionId: string; readonly reach: Reach }>()
+  readonly #counted = new Map<string, { readonly connectionId: string; readonly reach: Reach; readonly swap: () => Promise<string | undefined> }>()
   readonly #spools = new Map<string, Spool>()
 
   constructor(grounds: Grounds) {
@@ -82,7 +83,10 @@ export class BulkJobs {
     const sameKeyspace = target === source ? from.keyspace : undefined
     const toChange = target && connections.reachForChange(target.connectionId, order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace)
     const to = toChange && (order.kind === 'copy' ? toChange.pinned() : from)
-    const breach = (await from.identify()) ?? (await to?.identify())
+    const doubt = from.doubt ?? to?.doubt
+    if (doubt !== undefined) throw new BulkRefusal(doubt)
+    const counted = this.#counted.get(sessionId)
+    const breach = (await from.identify()) ?? (await to?.identify()) ?? (counted?.reach === from ? await counted.swap() : undefined)
     if (breach !== undefined) throw new BulkRefusal(`${breach} Open this dialog again.`)
     const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: from, target: to, targetName: target?.info.name })
     const work = await workOf(job.options, () => this.#takeSpool(sessionId))
@@ -119,7 +123,7 @@ export class BulkJobs {
 
   #pinForDialog(sessionId: string, connectionId: string, keyspace: Keyspace | undefined): Reach {
     const reach = this.#grounds.connections.get(connectionId).reachOf(keyspace).pinned()
-    this.#counted.set(sessionId, { connectionId, reach })
+    this.#counted.set(sessionId, { connectionId, reach, swap: watchForSwap(reach) })
     return reach
   }
 

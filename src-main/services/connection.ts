@@ -25,7 +25,11 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
   })
 
   return {
-    'connection.open': async (draft) => connections.open(await requestOf(draft)),
+    'connection.open': async (draft) => {
+      const info = await connections.open(await requestOf(draft))
+      await profiles.keepGroup(info)
+      return info
+    },
     'connection.test': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
       const report = await refusing(withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })))

@@ -1,6 +1,8 @@
 import { Refusal } from '../contract/errors.ts'
 import type { ConnectionDraft, SavedConnection } from '../contract/connections.ts'
+import type { ConnectionInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
+import { sameAddress } from '../explorer/address.ts'
 import type { ProfileStore } from '../explorer/connect/profile-store.ts'
 import { exportText, readProfiles } from '../explorer/connect/profile-text.ts'
 import type { ConnectionSecrets, SavedProfile } from '../explorer/connect/profile.ts'
@@ -46,6 +48,14 @@ export class Profiles {
     return this.#shown(saved)
   }
 
+  /** A connection that has taken the only group of its sentinels must not take another one the next time. */
+  async keepGroup({ profileId, sentinel, host, port }: ConnectionInfo): Promise<void> {
+    const saved = profileId === undefined ? undefined : this.#store.get(profileId)
+    if (saved === undefined || saved.sentinelGroup !== undefined || sentinel?.group === undefined || !sameAddress(saved.seeds[0]!, { host, port })) return
+    this.#store.save({ ...saved, sentinelGroup: sentinel.group }, profileId)
+    await this.#changed()
+  }
+
   async remove(profileId: string): Promise<void> {
     this.#store.remove(profileId)
     await this.#secrets.forget(profileId)
@@ -81,7 +91,9 @@ export function profileCalls(profiles: Profiles, connections: Connections): Call
     'profile.save': (draft) => profiles.save(draft),
     'profile.open': async ({ profileId }) => {
       const { profileId: _, ...profile } = profiles.get(profileId)
-      return connections.open({ profile, secrets: await profiles.secretsOf(profileId), profileId })
+      const info = await connections.open({ profile, secrets: await profiles.secretsOf(profileId), profileId })
+      await profiles.keepGroup(info)
+      return info
     },
     'profile.remove': async ({ profileId }) => {
       await profiles.remove(profileId)

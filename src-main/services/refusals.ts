@@ -41,6 +41,8 @@ const OF_CONNECT: Readonly<Record<ConnectFailureReason, ErrorCode>> = {
   'tunnel': 'TUNNEL_FAILED',
   'host-key': 'HOST_KEY',
   'wrong-node': 'WRONG_NODE',
+  'wrong-server': 'REFUSED',
+  'unproven-server': 'REFUSED',
   'foreign': 'REFUSED',
 }
 

@@ -4,7 +4,8 @@ import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
 import { sameAddress } from '../explorer/address.ts'
 import type { ClientAccess } from '../explorer/cluster-client.ts'
-import { ConnectFailure } from '../explorer/connect-failure.ts'
+import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
+import { ConnectFailure, failureOfDoubt } from '../explorer/connect-failure.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { inTime } from '../explorer/in-time.ts'
 import type { PrimaryFinder } from '../explorer/sentinel/primary-finder.ts'
@@ -140,12 +141,23 @@ export class SentinelLink implements TerminalLink {
       this.movedTo = undefined
       try {
         const opened = await this.inner.open(this.db, primary)
+        await this.refuseUnrelated(primary)
         if (opened.problems.length > 0 || (await this.isPrimary()) || performance.now() > giveUpAt) return opened
       } catch (error) {
         if (performance.now() > giveUpAt) throw error
       }
       await sleep(TRY_AGAIN_MS)
     }
+  }
+
+  /** The sentinels' address for the primary may lead to another server from here. */
+  private async refuseUnrelated(primary: NodeAddress): Promise<void> {
+    const info = await inTime(this.inner.ask(['INFO', 'server']), ROLE_WITHIN_MS)
+    const doubt = this.finder.doubtAbout(primary, parseInfoFields(replyBytes(info) ?? '').get('run_id'))
+    if (doubt === undefined) return
+    this.inner.drop()
+    this.movedTo = primary
+    throw failureOfDoubt(doubt, primary)
   }
 
   /** A server that does not answer in time is no primary. A user who may not run ROLE has to trust the sentinel. */

@@ -70,6 +70,8 @@ const CODES: Readonly<Record<ConnectFailureReason, TribRefusalCode>> = {
   tunnel: 'UNREACHABLE',
   'host-key': 'UNREACHABLE',
   'wrong-node': 'UNREACHABLE',
+  'wrong-server': 'UNREACHABLE',
+  'unproven-server': 'UNREACHABLE',
   foreign: 'UNREACHABLE',
 }
 

@@ -82,6 +82,8 @@ const NODES: readonly Rule[] = [
   [/^The SSH tunnel through (\S+) failed: (.+)\.$/, known('tunnel')],
   [/^The SSH server (\S+) shows another key than before: (.+)\. Somebody.*$/, known('host-key')],
   [/^The SSH server (\S+) is not known yet\. Its key is (.+); accept.*$/, known('host-key')],
+  [/^From here, (\S+) leads to another server than.*$/, (at) => known('wrong-server')(at)],
+  [/^It can’t be checked whether (\S+) leads from here.*$/, (at) => known('unproven-server')(at)],
   [/^Another node than expected answers at (\S+) \((.+)\)\. Check.*$/, known('wrong-node')],
   [/^(\S+) is another machine than the one you connected to.*$/, known('foreign')],
 ]

@@ -23,6 +23,8 @@ const trouble: Required<TroubleWords> = {
   tls: (at, detail) => `无法与 ${at} 建立 TLS：${detail.replace(/^TLS: /, '')}。`,
   tunnel: (at, detail) => `经由 ${at} 的 SSH 隧道不可用：${detail}。`,
   'host-key': (at, detail) => `SSH 服务器 ${at} 的主机密钥尚未接受，或与之前不同：${detail}。`,
+  'wrong-server': (at) => `从本机访问 ${at}，到达的不是副本或哨兵所指的服务器。请直接连接那台服务器，或映射其地址。`,
+  'unproven-server': (at) => `无法确认从本机访问 ${at} 到达的就是副本或哨兵所指的服务器。请直接连接那台服务器。`,
   'wrong-node': (at, detail) => `${at} 上是另一个节点（${detail}）。请检查地址映射：不能把两个集群混在一起。`,
   foreign: (at) => `${at} 位于另一台机器，因此没有访问：恶意服务器可以公布任意地址。请选择“跟随集群到其他机器”，或为它设置地址映射。`,
 }

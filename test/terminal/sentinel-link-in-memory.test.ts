@@ -48,7 +48,7 @@ let told: number[]
 beforeEach(() => {
   useStillTime()
   ;[servers, named, told] = [new Servers(), [1], []]
-  const finder = { find: async () => at(named.length > 1 ? named.shift()! : named[0]!), onSwitch: (listener: typeof announce) => (announce = listener) }
+  const finder = { find: async () => at(named.length > 1 ? named.shift()! : named[0]!), doubtAbout: () => undefined, onSwitch: (listener: typeof announce) => (announce = listener) }
   link = new SentinelLink(servers as unknown as TerminalLink, finder as unknown as PrimaryFinder)
   link.onMoved(({ port }) => told.push(port))
 })

@@ -75,6 +75,12 @@ export class NetworkPath {
     return this.#tunnel === undefined ? !isThisMachine(address.host) : !isLoopback(address.host)
   }
 
+  /** Whether the servers mean their own loopback by this address, while it leads to another machine's. */
+  isLoopbackElsewhere(address: NodeAddress): boolean {
+    if (!isLoopback(address.host) || this.#seeds.length === 0 || this.natMap.find(address) !== undefined) return false
+    return !this.#seeds.some(({ host }) => (this.#tunnel === undefined ? isThisMachine(host) : isLoopback(host)))
+  }
+
   /** Closes the tunnel and with it all streams through it. */
   close(): void {
     this.#tunnel?.close()

@@ -6,7 +6,7 @@ import { parseClusterNodes, parseInfoFields } from '../cluster-nodes-text.ts'
 import { ConnectFailure, unlessLost } from '../connect-failure.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import type { NodeConnection } from '../node-connection.ts'
-import { replicationFactsIn } from '../replication/replication-info.ts'
+import { historyIdsIn, replicationFactsIn } from '../replication/replication-info.ts'
 import { isSameCluster, membershipOf, membershipOfLines } from '../same-cluster.ts'
 import type { Topology } from '../topology.ts'
 
@@ -136,8 +136,7 @@ export class DataIdentity {
 async function serverAt(connection: NodeConnection): Promise<Server> {
   const replies = await connection.pipeline([['INFO', 'server'], ['INFO', 'replication']])
   const info = parseInfoFields(replies.map((reply) => textOf(reply, connection.address)).join('\r\n'))
-  const facts = replicationFactsIn(info)
-  return { connection, runId: info.get('run_id') || undefined, historyIds: [facts?.historyId ?? '', facts?.earlier?.historyId ?? ''].filter((id) => id !== ''), isReplica: facts?.link !== undefined }
+  return { connection, runId: info.get('run_id') || undefined, historyIds: historyIdsIn(info), isReplica: replicationFactsIn(info)?.link !== undefined }
 }
 
 /** @returns nothing for a refusal @throws ConnectFailure if the server may answer later */

@@ -6,11 +6,14 @@ import { unlessLost } from '../connect-failure.ts'
 import type { NodeConnection } from '../node-connection.ts'
 import type { Reach } from './reach.ts'
 import type { NodeLabel } from './reach-data.ts'
+import { hasPromotedReplica, isWatched, replicaCountAt } from './sentinel-signs.ts'
 
 interface Contact {
   readonly connection: NodeConnection
   /** Undefined for a user without INFO. */
   readonly runId: string | undefined
+  /** Only of a primary whose sentinels can't be asked. */
+  readonly replicaCount: number | undefined
 }
 
 /** A node whose confirmed writes may be lost. `replaced`: it failed, lost its role or is about to. `unconfirmed`: no sentinel could be asked. */
@@ -55,9 +58,39 @@ export class PrimaryCheck {
     const doubts = await Promise.all([...this.#met.values()].map(async ({ node, contact }): Promise<Doubt[]> => {
       const isDemoted = node.role === 'primary' && this.#reach.labelAt(node).role === 'replica'
       if (isDemoted || !this.#reach.staysPrimary(node) || !(await this.#isSameProcess(node, await contact))) return [{ node, why: 'replaced' }]
-      return isConfirmed ? [] : [{ node, why: 'unconfirmed' }]
+      const why = isConfirmed ? await this.#doubtBySigns(node, await contact) : 'unconfirmed'
+      return why === undefined ? [] : [{ node, why }]
     }))
     return doubts.flat()
+  }
+
+  /** Whether sentinels that can't be asked have promoted a replica of this node, by the latest picture. */
+  async isOvertaken(node: NodeLabel): Promise<boolean> {
+    return this.#mayHaveUnknownSentinels(node) && hasPromotedReplica(this.#reach.topology, node.nodeId) && (await this.#ask(node, isWatched)) === true
+  }
+
+  #mayHaveUnknownSentinels({ role }: NodeLabel): boolean {
+    return role === 'primary' && this.#reach.topology.kind !== 'cluster' && this.#reach.sentinelGroup === undefined
+  }
+
+  /** A failover takes one replica from the old primary at once, and the others soon after. */
+  async #doubtBySigns(node: NodeLabel, first: Contact | undefined): Promise<Doubt['why'] | undefined> {
+    const reach = this.#reach
+    if (!this.#mayHaveUnknownSentinels(node)) return undefined
+    const watched = await this.#ask(node, isWatched)
+    if (watched === false) return undefined
+    const { nodes } = reach.topology
+    if (watched === true && (nodes.length < 2 || nodes.some(({ answers }) => answers !== true))) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    await reach.lookNow()
+    // Their first hello may have come only now.
+    if (reach.sentinelGroup !== undefined) return !(await this.#lookAfresh()) ? 'unconfirmed' : reach.staysPrimary(node) ? undefined : 'replaced'
+    if (!reach.staysPrimary(node)) return 'replaced'
+    if (hasPromotedReplica(reach.topology, node.nodeId)) return watched === true ? 'replaced' : 'unconfirmed'
+    return watched === true && ((await this.#ask(node, replicaCountAt)) ?? 0) < Math.max(1, first?.replicaCount ?? 0) ? 'unconfirmed' : undefined
+  }
+
+  #ask<T>(node: NodeLabel, question: (connection: NodeConnection) => Promise<T>): Promise<T | undefined> {
+    return unlessLost(this.#reach.sharedTo(node).then(question))
   }
 
   /** @returns false if sentinels decide who the primary is, and none has said so just now */
@@ -75,6 +108,10 @@ export class PrimaryCheck {
   }
 
   #contact(node: NodeLabel): Promise<Contact | undefined> {
-    return unlessLost(this.#reach.sharedTo(node).then(async (connection) => ({ connection, runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id') })))
+    return this.#ask(node, async (connection) => ({
+      connection,
+      runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id'),
+      replicaCount: this.#mayHaveUnknownSentinels(node) && (await isWatched(connection)) === true ? await replicaCountAt(connection) : undefined,
+    }))
   }
 }

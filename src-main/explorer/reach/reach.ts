@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { formatAddress, sameAddress } from '../address.ts'
-import { unlessLost } from '../connect-failure.ts'
+import { ConnectFailure, failureOfDoubt, unlessLost } from '../connect-failure.ts'
 import type { NetworkPath } from '../connect/network-path.ts'
 import type { Credentials } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
@@ -74,6 +74,13 @@ export class Reach {
       connect: (address) => this.#pool.sharedTo(this.#targetAt(address)),
     }, reach.primaries[0], historyIds)
     return reach
+  }
+
+  /** Why the server that holds these keys must not be used, if it may be an unrelated one. */
+  get doubt(): string | undefined {
+    const [primary] = this.primaries
+    const doubt = this.topology.nodes.find(({ nodeId }) => nodeId === primary?.nodeId)?.doubt
+    return doubt && failureOfDoubt(doubt, primary!).message
   }
 
   /** Why a pinned way no longer leads to its data. */
@@ -186,14 +193,13 @@ export class Reach {
 
   /** The connection that everybody shares. It is for short commands that leave no state behind. @throws ConnectFailure */
   async sharedTo(address: NodeAddress): Promise<NodeConnection> {
-    const connection = await this.#pool.sharedTo(this.#targetAt(address))
-    return this.#identity?.admit(connection) ?? connection
+    return this.#admit(await this.#pool.sharedTo(this.#targetAt(address)))
   }
 
   /** A connection of one's own, for WATCH, subscriptions and long replies. The caller closes it. @throws ConnectFailure */
   async open(address: NodeAddress): Promise<NodeConnection> {
     const connection = await this.#pool.open(this.#targetAt(address))
-    await this.#identity?.admit(connection).catch((error: unknown) => {
+    await this.#admit(connection).catch((error: unknown) => {
       connection.close()
       throw error
     })
@@ -202,6 +208,20 @@ export class Reach {
 
   close(): void {
     this.#pool.close()
+  }
+
+  async #admit(connection: NodeConnection): Promise<NodeConnection> {
+    if (this.topology.kind !== 'cluster') {
+      const nodeNow = (): TopologyNode | undefined => this.topology.nodes.find((node) => sameAddress(node, connection.address))
+      // One that was silent until now has not been compared with what its replica or sentinel says.
+      if (nodeNow()?.answers === false && nodeNow()?.doubt === undefined) await this.lookNow()
+      const doubt = nodeNow()?.doubt
+      if (doubt !== undefined) throw failureOfDoubt(doubt, connection.address)
+    } else if (this.#identity === undefined) {
+      const there = this.topology.nodes.filter((node) => sameAddress(node, connection.address))
+      if (there.length > 0 && there.every(({ trouble }) => trouble?.kind === 'wrong-node')) throw new ConnectFailure('wrong-node', connection.address, there[0]!.trouble!.detail)
+    }
+    return this.#identity?.admit(connection) ?? connection
   }
 
   #targetAt({ host, port }: NodeAddress): PoolTarget {
@@ -262,7 +282,9 @@ export class Reach {
 /** Where sentinels don't tell of a failover, all that shows is that they name different primaries. */
 function isBeingReplaced({ sentinels, isPartlyKnown }: SentinelGroup): boolean {
   const opinions = sentinels.flatMap(({ opinion }) => opinion ?? [])
-  return opinions.some(({ isFailingOver, primary }) => isFailingOver || (isPartlyKnown === true && primary !== opinions[0]!.primary))
+  // The leader's failover goes on until each replica follows, which may take minutes after the others have switched.
+  const hasSwitchedTo = (promoted: string | undefined): boolean => opinions.some(({ primary }) => primary === promoted)
+  return opinions.some(({ isFailingOver, promoted, primary }) => (isFailingOver && !hasSwitchedTo(promoted)) || (isPartlyKnown === true && primary !== opinions[0]!.primary))
 }
 
 function labelsOf({ shards, nodes }: Topology): NodeLabel[] {

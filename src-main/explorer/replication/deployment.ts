@@ -1,4 +1,5 @@
 import { formatAddress, sameAddress } from '../address.ts'
+import type { NetworkPath } from '../connect/network-path.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import { LatestAnswers } from '../latest-answers.ts'
 import { SentinelWatch, type SentinelWatchOptions } from '../sentinel/sentinel-watch.ts'
@@ -8,10 +9,11 @@ import type { Shard } from '../topology.ts'
 import { Members } from './members.ts'
 import { idOfAddress } from './plain-line.ts'
 import { PlainShards } from './plain-shards.ts'
+import { ServerProofs } from './server-proofs.ts'
 import { askServer, type ServerReport } from './server-report.ts'
 import { walkServers } from './server-walk.ts'
 
-export type View = Pick<Sightings, 'kind' | 'viewOf' | 'lines' | 'clusterInfo' | 'barred' | 'sentinelGroups'>
+export type View = Pick<Sightings, 'kind' | 'viewOf' | 'lines' | 'clusterInfo' | 'barred' | 'sentinelGroups' | 'doubts'>
 
 /** A server that has answered. */
 export interface AnsweredVisit {
@@ -27,11 +29,13 @@ export class Deployment {
   readonly #reports: LatestAnswers<ServerReport>
   readonly #members = new Members()
   readonly #sentinels: SentinelWatch
+  readonly #proofs: ServerProofs
   readonly #shards = new PlainShards()
   /** Whom each server copies according to the sentinels, by node id. */
   #toldSources: ReadonlyMap<string, string> = new Map()
 
-  constructor(options: SentinelWatchOptions) {
+  constructor(options: SentinelWatchOptions, path: NetworkPath) {
+    this.#proofs = new ServerProofs(path)
     this.#reports = new LatestAnswers(async (address) => askServer(await options.connections.to(address)))
     this.#sentinels = new SentinelWatch(options)
   }
@@ -56,6 +60,7 @@ export class Deployment {
       kind: first.isSentinel ? 'sentinel' : isAlone ? 'standalone' : 'replication',
       viewOf: asked,
       lines,
+      doubts: this.#proofs.update(visits, watched, asked, Date.now()),
       clusterInfo: new Map([['cluster_state', stateOf(lines, first.isSentinel)]]),
       sentinelGroups: groups.length === 0 ? undefined : groups.map((group) => ({ ...group, primaryId: ids.get(group.primaryId) ?? group.primaryId, promotedId: group.promotedId && ids.get(group.promotedId) })),
     }

@@ -1,5 +1,8 @@
 /* What servers without cluster mode say of their replication. Plain data: it goes to the renderer as it is. */
 
+/** Of a server that a replica or a sentinel names. other: another one answers at its address. unproven: that may be so. */
+export type ServerDoubt = 'other' | 'unproven'
+
 /** One server's side of replication, from its INFO. Offsets count the bytes of the replication stream. */
 export interface ReplicationFacts {
   /** The id of the data's history (`master_replid`). A primary and its replicas share it. */

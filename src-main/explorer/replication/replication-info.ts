@@ -20,6 +20,11 @@ export function replicationFactsIn(info: Fields): ReplicationFacts | undefined {
   }
 }
 
+/** A server's replication id, and the one before its last promotion. */
+export function historyIdsIn(info: Fields): string[] {
+  return [historyIn(info, 'master_replid'), earlierIn(info)?.historyId].filter((id) => id !== undefined)
+}
+
 function earlierIn(info: Fields): ReplicationFacts['earlier'] {
   const historyId = historyIn(info, 'master_replid2')
   const untilOffset = countIn(info, 'second_repl_offset')

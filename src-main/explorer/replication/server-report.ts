@@ -3,6 +3,7 @@ import { parseInfoFields } from '../cluster-nodes-text.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import { isSentinelInfo } from '../sentinel/sentinel-mode.ts'
 import type { WatchConnection } from '../watch-connection.ts'
+import { historyIdsIn } from './replication-info.ts'
 
 type Fields = ReadonlyMap<string, string>
 
@@ -10,6 +11,8 @@ type Fields = ReadonlyMap<string, string>
 export interface ServerReport {
   /** Changes with each start. Empty if the user may not run INFO. */
   readonly runId: string
+  /** Its replication id, and the one before its last promotion. */
+  readonly historyIds?: readonly string[] | undefined
   readonly isSentinel: boolean
   /** Whom it copies; undefined for a primary. */
   readonly primary: NodeAddress | undefined
@@ -33,6 +36,7 @@ export function reportOfInfo(info: Fields): ServerReport {
   const primary = addressOf(info.get('master_host'), info.get('master_port'))
   return {
     runId: info.get('run_id') ?? '',
+    historyIds: info.has('master_replid') ? historyIdsIn(info) : undefined,
     isSentinel: isSentinelInfo(info),
     primary: info.get('role') === 'slave' ? primary : undefined,
     isLinkUp: info.get('master_link_status') !== 'down',

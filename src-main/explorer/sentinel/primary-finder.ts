@@ -1,13 +1,16 @@
 import { bytesFromText, textFromBytes } from '../../engine/text.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
-import { formatAddress } from '../address.ts'
+import { formatAddress, sameAddress } from '../address.ts'
 import { ConnectFailure, failureOfReply } from '../connect-failure.ts'
 import { firstToAnswer } from '../connect/seeds.ts'
 import type { NetworkPath } from '../connect/network-path.ts'
 import type { Credentials } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import { NodeConnection } from '../node-connection.ts'
+import type { ServerDoubt } from '../replication/replication-data.ts'
+import { runIdEvidence } from '../replication/server-proofs.ts'
 import { addressOf } from '../replication/server-report.ts'
+import { fieldsOf } from './sentinel-report.ts'
 
 export interface PrimaryFinderOptions {
   /** The name under which the sentinels watch the primary. */
@@ -29,6 +32,8 @@ export class PrimaryFinder {
   #ear: NodeConnection | undefined
   #timer: NodeJS.Timeout | undefined
   #closed = false
+  /** Of the primary, as the sentinel last read it. */
+  #told: { readonly address: NodeAddress | undefined; readonly runId: string | undefined } | undefined
 
   constructor(options: PrimaryFinderOptions) {
     this.#options = options
@@ -45,14 +50,16 @@ export class PrimaryFinder {
     const primary = await firstToAnswer(this.#sentinels, async (sentinel) => {
       const connection = await this.#open(sentinel)
       try {
-        const [found, others] = await connection.pipeline(
+        const [found, others, master] = await connection.pipeline(
           [
             ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', bytesFromText(name)],
             ['SENTINEL', 'SENTINELS', bytesFromText(name)],
+            ['SENTINEL', 'MASTER', bytesFromText(name)],
           ],
           TIMEOUT_MS,
         )
         this.#learn(sentinel, others!)
+        this.#noteRunId(master!)
         return addressIn(found!) ?? fail(sentinel, found!, name)
       } finally {
         connection.close()
@@ -60,6 +67,14 @@ export class PrimaryFinder {
     })
     if (path.isForeign(primary)) throw new ConnectFailure('foreign', primary, 'not asked, as it is another machine than the one you connected to')
     return primary
+  }
+
+  /** Whether the server that answers from here, with this run id, may be another than the one that `find` has just named. */
+  doubtAbout(primary: NodeAddress, runId: string | undefined): ServerDoubt | undefined {
+    const told = this.#told
+    const evidence = runIdEvidence(told?.address !== undefined && sameAddress(told.address, primary) ? told.runId : undefined, runId)
+    if (evidence === undefined) return this.#options.path.isLoopbackElsewhere(primary) ? 'unproven' : undefined
+    return evidence === 'same' ? undefined : evidence
   }
 
   /** Calls `listener` with the new primary after each failover, as soon as a sentinel tells it. */
@@ -103,6 +118,11 @@ export class PrimaryFinder {
     const [name, , , host, port] = textFromBytes(replyBytes(replyItems(message)?.[2]) ?? '').split(' ')
     const primary = addressOf(host, port)
     if (name === this.name && primary !== undefined && !this.#options.path.isForeign(primary)) this.#listener?.(primary)
+  }
+
+  #noteRunId(master: RespValue): void {
+    const fields = fieldsOf((replyItems(master) ?? []).map((field) => textFromBytes(replyBytes(field) ?? '')))
+    this.#told = { address: addressOf(fields.get('ip'), fields.get('port')), runId: fields.get('runid') }
   }
 
   /** Puts the sentinel that answered first, since the next question is likely to succeed there. */

@@ -41,6 +41,8 @@ export interface SentinelOpinion {
   /** ODOWN: enough sentinels say the same. */
   readonly isDown: boolean
   readonly isFailingOver: boolean
+  /** `host:port` of the replica that its failover has promoted. */
+  readonly promoted?: string | undefined
   readonly configEpoch: number
   /** How many other sentinels it knows. */
   readonly othersKnown: number

@@ -43,7 +43,8 @@ export function watchedServers(visits: readonly SentinelVisit[]): WatchedServer[
     const { primary, replicas } = newest(said).group
     return [primary, ...replicas].map((server) => {
       const same = all.filter(({ address }) => isSame(address, server.address))
-      return { ...server, isSuspected: same.some(({ isSuspected }) => isSuspected), isDown: same.some(({ isDown }) => isDown) }
+      // The sentinel that the user named comes first.
+      return { ...server, runId: same.find(({ runId }) => runId !== undefined)?.runId, isSuspected: same.some(({ isSuspected }) => isSuspected), isDown: same.some(({ isDown }) => isDown) }
     })
   })
 }

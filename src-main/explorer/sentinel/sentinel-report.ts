@@ -31,6 +31,8 @@ export interface GroupReport {
 /** What sentinels say of one server. */
 export interface WatchedServer {
   readonly address: NodeAddress
+  /** As the sentinel last read it. */
+  readonly runId?: string | undefined
   /** Whom it copies; undefined for a primary. */
   readonly primary: NodeAddress | undefined
   /** SDOWN: a sentinel gets no answer from it. */
@@ -83,6 +85,7 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
   const replicas = slaves ?? (await connection.askList('SENTINEL', 'REPLICAS', name))
   const others = (sentinels ?? []).map(fieldsOf)
   const promoted = master.get('failover-state') === 'reconf_slaves' ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted')) : undefined
+  const promotedAt = promoted && addressOf(promoted.get('ip'), promoted.get('port'))
   return {
     name: visibleText(name),
     quorum: countIn(master, 'quorum'),
@@ -90,7 +93,7 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
     failoverTimeoutMs: countIn(master, 'failover-timeout'),
     isPartlyKnown: !master.has('flags') || sentinels === undefined || undefined,
     primary,
-    promoted: promoted && addressOf(promoted.get('ip'), promoted.get('port')),
+    promoted: promotedAt,
     replicas: replicas.flatMap((replica) => watchedIn(fieldsOf(replica), primary.address) ?? []),
     others: others.flatMap((other) => otherIn(other) ?? []),
     opinion: {
@@ -98,6 +101,7 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
       isSuspected: primary.isSuspected,
       isDown: primary.isDown,
       isFailingOver: flagsOf(master).has('failover_in_progress'),
+      promoted: promotedAt && visibleText(formatAddress(promotedAt)),
       configEpoch: countIn(master, 'config-epoch'),
       othersKnown: others.length,
       agreeingIds: others.filter((other) => flagsOf(other).has('master_down')).map(idIn),
@@ -108,7 +112,7 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
 function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedServer | undefined {
   const address = addressOf(fields.get('ip'), fields.get('port'))
   const flags = flagsOf(fields)
-  return address && { address, primary, isSuspected: flags.has('s_down'), isDown: flags.has('o_down'), isConnected: !flags.has('disconnected') }
+  return address && { address, runId: fields.get('runid') || undefined, primary, isSuspected: flags.has('s_down'), isDown: flags.has('o_down'), isConnected: !flags.has('disconnected') }
 }
 
 function otherIn(fields: Fields): OtherSentinel | undefined {
@@ -130,7 +134,7 @@ function countIn(fields: Fields, name: string): number {
 }
 
 /** Reads a flat list: field, value, field, value… */
-function fieldsOf(list: unknown): Fields {
+export function fieldsOf(list: unknown): Fields {
   const items = Array.isArray(list) ? list.map(String) : []
   const fields = new Map<string, string>()
   for (let i = 0; i + 1 < items.length; i += 2) fields.set(items[i]!, items[i + 1]!)

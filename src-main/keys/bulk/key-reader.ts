@@ -5,9 +5,10 @@ import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type Courier, type Delivery, reasonOf } from './courier.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
+import { portionsOf as partsOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
 import { bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
-import { KeyTrouble, type Result } from './trouble.ts'
+import { CHANGED, KeyTrouble, type Result } from './trouble.ts'
 
 /** Gets each key in one of three ways. */
 export interface KeySink {
@@ -21,6 +22,8 @@ const READS: ReadonlyMap<string, Command> = new Map([['string', ['GET']], ['list
 const SAMPLE_COUNT = '64'
 /** On the high side, since a small value is read with one command. */
 const GUESSED_ELEMENT_BYTES = 4096
+/** One command for such a value holds a server up for some milliseconds. */
+const MOST_BUSY_BYTES = 4 * 1024 * 1024
 /** The first byte of the dump of a hash without fields that expire. */
 const PLAIN_HASH_DUMP = /^[\x04\x09\x0d\x10]/
 
@@ -48,12 +51,24 @@ export class KeyReader {
     }
     for (const sighting of large) {
       if (this.#courier.isHalted()) return
-      await sink.takeLarge(sighting, this.#pieces.read(sighting)).catch((error: unknown) => sink.miss(sighting.key, resultOf(error)))
+      await this.#readLarge(sighting, sink).catch((error: unknown) => sink.miss(sighting.key, resultOf(error)))
     }
   }
 
   close(): void {
     this.#pieces.close()
+  }
+
+  /** A value that is written all the time never stays the same between its pieces, so it is read with one command if its size allows. */
+  async #readLarge(sighting: Sighting, sink: KeySink): Promise<void> {
+    try {
+      await sink.takeLarge(sighting, this.#pieces.read(sighting))
+    } catch (error) {
+      const hasChanged = error instanceof KeyTrouble && error.outcome === 'failed' && error.message === CHANGED
+      if (!hasChanged || !READS.has(sighting.type) || bytesOf(sighting) > MOST_BUSY_BYTES) throw error
+      const inParts: KeySink = { ...sink, takeWhole: async ([whole]) => whole && sink.takeLarge(sighting, piecesOf(whole)) }
+      if ((await this.#readWhole([sighting], inParts, { asDump: false, isLastTry: false })).length > 0) throw error
+    }
   }
 
   async #look(keys: readonly Bytes[], foundAt: NodeLabel | undefined, sink: KeySink): Promise<Sighting[]> {
@@ -118,6 +133,10 @@ export class KeyReader {
     }))
     return [...pieces.filter(({ value }) => value.form !== 'hash'), ...read]
   }
+}
+
+async function* piecesOf(whole: Piece): AsyncGenerator<Piece> {
+  yield* partsOf(whole.value).map((value, index, all) => ({ ...whole, value, part: index + 1, hasMore: index + 1 < all.length }))
 }
 
 function isHash({ type }: Sighting): boolean {

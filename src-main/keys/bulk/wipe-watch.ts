@@ -1,5 +1,19 @@
+import type { Reach } from '../../explorer/reach/reach.ts'
 import type { Job } from './job.ts'
 import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
+
+const SWAPPED = 'SWAPDB ran on this server, so the database may hold other keys than those that the job was confirmed for.'
+
+/** Call it when a dialog begins to count, and its result before the job starts. That gives the reason if the database may have been exchanged. */
+export function watchForSwap(reach: Reach): () => Promise<string | undefined> {
+  const [node] = reach.primaries
+  if (reach.topology.kind === 'cluster' || node === undefined) return async () => undefined
+  const first = stateAt(reach, node)
+  return async () => {
+    const [before, now] = [await first, await stateAt(reach, node)]
+    return before !== undefined && now !== undefined && wipesBetween(before, now).includes('SWAPDB') ? SWAPPED : undefined
+  }
+}
 
 /** Notices commands that empty or exchange the database that a job writes to. */
 export class WipeWatch {
@@ -20,7 +34,7 @@ export class WipeWatch {
   /** After SWAPDB the same socket leads to other keys. Clusters don't have that command. */
   async stopIfSwapped(): Promise<void> {
     if (this.#job.writer.reach.topology.kind === 'cluster') return
-    if ((await this.#wipes()).some(({ name }) => name === 'SWAPDB')) this.#job.abort('SWAPDB ran on this server, so the database may hold other keys than those that the job was confirmed for.')
+    if ((await this.#wipes()).some(({ name }) => name === 'SWAPDB')) this.#job.abort(SWAPPED)
   }
 
   async end(): Promise<void> {

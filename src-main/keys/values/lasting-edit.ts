@@ -1,6 +1,6 @@
 import { PrimaryCheck } from '../../explorer/reach/primary-check.ts'
 import { applyEdit } from './edits.ts'
-import { type KeyLine, ValueRefusal } from './key-line.ts'
+import { KeyLine, ValueRefusal } from './key-line.ts'
 import type { Edit, EditOutcome } from './value-data.ts'
 
 /**
@@ -10,11 +10,12 @@ import type { Edit, EditOutcome } from './value-data.ts'
  */
 export async function applyLastingEdit(line: KeyLine, edit: Edit): Promise<EditOutcome> {
   const { reach } = line
-  if (reach.topology.kind === 'cluster') return applyEdit(line, edit)
+  // An announced address may lead to another cluster from here.
+  if (reach.topology.kind === 'cluster') return applyEdit(new KeyLine(reach.pinned(), line.key), edit)
   if (reach.sentinelGroup !== undefined) await reach.askSentinels()
   const [primary] = reach.primaries
-  if (primary !== undefined && !reach.staysPrimary(primary)) throw new ValueRefusal('Sentinels are replacing the primary, so nothing was written. Try again in a moment.')
   const check = new PrimaryCheck(reach)
+  if (primary !== undefined && (!reach.staysPrimary(primary) || (await check.isOvertaken(primary)))) throw new ValueRefusal('Sentinels are replacing the primary, so nothing was written. Try again in a moment.')
   if (primary !== undefined) check.note(primary)
   const outcome = await applyEdit(line, edit)
   return outcome === 'done' && (await check.doubts()).length > 0 ? 'unconfirmed' : outcome

@@ -166,7 +166,7 @@ describe('what sentinels believe', () => {
   it('is asked of all of them, starting from any', async () => {
     expect(await sentinelWatch().look(nodeAt(12), [])).toEqual({
       groups: [{ name: 'shop', primaryId: idOfAddress(nodeAt(1)), quorum: 2, downAfterMs: 5000, failoverTimeoutMs: 60_000, sentinels: SENTINELS.map((port) => ({ sentinelId: `id${port}`, ...nodeAt(port), opinion: CALM })) }],
-      watched: [{ address: nodeAt(1), ...HEALTHY }, { address: nodeAt(2), primary: nodeAt(1), ...HEALTHY }],
+      watched: [{ address: nodeAt(1), runId: 'id1', ...HEALTHY }, { address: nodeAt(2), runId: 'id2', primary: nodeAt(1), ...HEALTHY }],
     })
   })
 

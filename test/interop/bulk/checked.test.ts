@@ -180,6 +180,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
       expect([await lab.reasons(job), verdictOf(await lab.import(valkey.id, file))]).toEqual([[], ['complete']])
       expect(await contentsOf([valkey.client])).toEqual(await contentsOf([redis.client]))
       await redis.client.del('big:list', 'big:set', 'big:hash', 'big:zset', 'big:stream')
+      await redis.client.setrange('big:string', 5_000_000, 'end')
       let isOver = false
       const exporting = lab.export(id, 'jsonl', 'normal').finally(() => (isOver = true))
       for (let count = 0; !isOver; count++) await redis.client.setrange('big:string', 0, String(count))

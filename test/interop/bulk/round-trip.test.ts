@@ -104,7 +104,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
   })
 
   it('a large key that changes while it is read is reported, and is not in the file', async () => {
-    await redis.client.rpush('busy', ...Array.from({ length: 3000 }, () => 'x'.repeat(500)))
+    await redis.client.rpush('busy', ...Array.from({ length: 3000 }, () => 'x'.repeat(1600)))
     const jobId = await lab.start(redis.id, { kind: 'export', filter: ALL, format: 'jsonl', path: join(lab.home, 'busy') }, 'normal')
     while ((await lab.report(jobId)).endedAtMs === undefined) await redis.client.lmove('busy', 'busy', 'LEFT', 'RIGHT')
     expect(await lab.page.value('bulk.problems', { jobId })).toMatchObject([{ key: 'busy', outcome: 'failed', reason: 'it changed while it was read' }])

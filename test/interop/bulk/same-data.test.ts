@@ -128,6 +128,16 @@ describe.skipIf(isKindMissing(KIND, 'jobs whose servers are exchanged'))('a job 
     expect([verdictOf(job), await server.call('dbsize')]).toEqual([incompleteFor('SWAPDB ran'), COUNT])
   })
 
+  it('when databases are swapped between the count and the confirmation', async () => {
+    const server = await filled(servers.server(), 5)
+    await fillDatabase(server, 1, 'k-other:', 9)
+    const connectionId = await lab.connect(server.port)
+    await lab.page.value('bulk.preview', { previewId: 'swapped', connectionId, filter: { pattern: 'k*' }, speed: 'fast' })
+    await until('the keys are counted', () => lab.page.events('bulk.previewed').some(({ previewId, isOver }) => previewId === 'swapped' && isOver))
+    await server.call('swapdb', 0, 1)
+    expect(await lab.page.call('bulk.start', { connectionId, order: DELETE, speed: 'fast' })).toMatchObject({ ok: false, message: expect.stringContaining('SWAPDB ran') })
+  })
+
   it('and notices a swap without INFO by a last scan', async () => {
     const server = await filled(servers.server(), 5000)
     await fillDatabase(server, 1, 'k-other:', 5000)
@@ -166,6 +176,14 @@ describe.skipIf(isKindMissing(KIND, 'jobs whose servers are exchanged'))('a job 
       })
       expect([job.state, await own.call('dbsize'), await other.call('dbsize')]).toEqual(['complete', 0, 500])
       await leadsTo(id, own)
+    })
+
+    it('and so does an edit, when the announced address leads to another cluster', async () => {
+      const [own, other] = await Promise.all([cluster(5), cluster(7)])
+      await own.call('config', 'set', 'cluster-announce-port', other.port)
+      const key = { connectionId: await lab.connect(own.port), key: 'k{a}1' }
+      const answers = [await lab.page.call('values.edit', { ...key, edit: { kind: 'delete' } }), await lab.page.call('values.head', key)]
+      expect([answers, await other.call('dbsize')]).toMatchObject([[{ ok: false }, { ok: false, message: expect.stringContaining('Another node than expected') }], 7])
     })
 
     it('and the window turns read-only when only another cluster answers', async () => {

@@ -98,6 +98,7 @@ describe.skipIf(isKindMissing(KIND, 'values in bulk work'))('bulk work', () => {
     await source.client.hset('h', Array.from({ length: 12_000 }, (_, at) => [`f${at}`, 'x'.repeat(40)]).flat())
     await Promise.all(Array.from({ length: 2000 }, (_, at) => source.client.call('HPEXPIRE', 'h', 10 + at * 10, 'FIELDS', 1, `f${at}`)))
     expect([await throughFile(), await target.client.hexists('h', 'f11999')]).toEqual([['complete', 'complete'], 1])
+    await source.client.hset('h', Array.from({ length: 12_000 }, (_, at) => [`g${at}`, 'x'.repeat(400)]).flat())
     const writer = setInterval(() => void source.client.hincrby('h', 'count', 1), 2)
     const { job } = await lab.export(source.id, 'jsonl', 'normal').finally(() => clearInterval(writer))
     expect(await lab.reasons(job)).toEqual(['h: it changed while it was read'])

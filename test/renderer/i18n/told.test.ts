@@ -5,7 +5,7 @@ import { toldZh } from '../../../src-renderer/i18n/told-zh.ts'
 const REASONS: Readonly<Record<ConnectFailureReason, string>> = {
   'unreachable': 'Connection refused', 'timeout': 'Connection timed out', 'not-a-cluster': '', 'not-redis': 'x', 'no-auth': 'NOAUTH', 'wrong-password': 'WRONGPASS',
   'no-permission': 'NOPERM', 'lost': 'Server closed the connection', 'refused': 'DENIED', 'tls': 'TLS: its certificate has expired', 'tunnel': 'no SSH server answered in time',
-  'host-key': 'SHA256:abc', 'wrong-node': 'expected aaaa…, found bbbb…', 'foreign': '',
+  'host-key': 'SHA256:abc', 'wrong-node': 'expected aaaa…, found bbbb…', 'wrong-server': '', 'unproven-server': '', 'foreign': '',
 }
 
 describe('reasons in Chinese', () => {

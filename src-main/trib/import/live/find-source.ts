@@ -1,9 +1,11 @@
 import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
 import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
+import { sameAddress } from '../../../explorer/address.ts'
 import { parseInfoFields } from '../../../explorer/cluster-nodes-text.ts'
-import { ConnectFailure } from '../../../explorer/connect-failure.ts'
+import { ConnectFailure, failureOfDoubt } from '../../../explorer/connect-failure.ts'
 import { NetworkPath } from '../../../explorer/connect/network-path.ts'
 import type { NodeAddress } from '../../../explorer/hop-trace.ts'
+import { runIdEvidence } from '../../../explorer/replication/server-proofs.ts'
 import { addressOf, reportOfInfo, reportOfRole } from '../../../explorer/replication/server-report.ts'
 import { PrimaryFinder } from '../../../explorer/sentinel/primary-finder.ts'
 import { SENTINEL_SECRETS } from '../../command-line/options.ts'
@@ -44,7 +46,18 @@ export async function findSource({ address, isSentinel, name, db }: WantedSource
   }
   const { chosen, others } = await askSentinel(address, name, access.sentinels)
   const sentinels = { name: chosen, addresses: [address, ...others] }
-  return { ...(await findPrimary(sentinels, access.sentinels)), db, sentinels }
+  const primary = await findPrimary(sentinels, access.sentinels)
+  await refuseUnrelated(primary, { name: chosen, addresses: [address] }, access)
+  return { ...primary, db, sentinels }
+}
+
+/** The sentinel's address for the primary may lead to another server from here. @throws ConnectFailure */
+async function refuseUnrelated(primary: NodeAddress, sentinels: NonNullable<SourcePlace['sentinels']>, access: SourceAccess): Promise<void> {
+  const [told] = await sentinelAnswers(sentinels, access.sentinels)
+  if (!told?.runId || !sameAddress(told.primary, primary)) return
+  const node = await logInAtSource({ ...primary, db: 0 }, access.servers)
+  const { runId } = await roleOf(node).finally(() => node.close())
+  if (runIdEvidence(told.runId, runId) === 'other') throw failureOfDoubt('other', primary)
 }
 
 /** The primary's address, according to the sentinel that knows of the latest failover. @throws ConnectFailure */

@@ -15,6 +15,8 @@ export interface SentinelAnswer {
   readonly primary: NodeAddress
   /** It grows with each failover. */
   readonly configEpoch: number
+  /** The primary's, if the sentinel tells it. */
+  readonly runId: string | undefined
 }
 
 /** Whom each sentinel takes for the primary, the latest word first. One that is cut off from the others still names the primary that they have replaced. */
@@ -30,7 +32,8 @@ async function ask(address: NodeAddress, name: string, access: TribAccess): Prom
     const [state, named] = await sentinel.sendAll(['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((question) => ['SENTINEL', question, bytesFromText(name)]), ANSWER_MS)
     const [host, port] = (replyItems(named) ?? []).map(replyBytes)
     const primary = addressOf(host, port)
-    return primary && { primary, configEpoch: Number(replyBytes(fieldMap(state).get('config-epoch')) ?? 0) }
+    const field = (wanted: string): string | undefined => replyBytes(fieldMap(state).get(wanted))
+    return primary && { primary, configEpoch: Number(field('config-epoch') ?? 0), runId: field('ip') === host && field('port') === port ? field('runid') : undefined }
   } finally {
     sentinel.close()
   }

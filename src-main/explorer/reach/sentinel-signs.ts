@@ -1,0 +1,29 @@
+import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { parseInfoFields } from '../cluster-nodes-text.ts'
+import type { NodeConnection } from '../node-connection.ts'
+import { HELLO_CHANNEL } from '../sentinel/sentinel-hello.ts'
+import type { Topology } from '../topology.ts'
+
+/* What servers show of sentinels that can't be asked, because they have another password or can't be reached. */
+
+const WAIT_LIMIT_MS = '200'
+
+/** Each sentinel subscribes to the servers that it watches. @returns undefined if the user may not ask */
+export async function isWatched(connection: NodeConnection): Promise<boolean | undefined> {
+  const count = replyBytes(replyItems(await connection.send(['PUBSUB', 'NUMSUB', HELLO_CHANNEL]))?.[1])
+  return count === undefined ? undefined : count !== '0'
+}
+
+/** @returns 0 if the user may not ask */
+export async function replicaCountAt(connection: NodeConnection): Promise<number> {
+  const listed = parseInfoFields(replyBytes(await connection.send(['INFO', 'replication'])) ?? '').get('connected_slaves')
+  if (listed !== undefined) return Number(listed)
+  const acknowledged = await connection.send(['WAIT', '1', WAIT_LIMIT_MS])
+  return acknowledged.type === 'integer' ? Number(acknowledged.value) : 0
+}
+
+/** Whether a former replica of this primary is a primary too. */
+export function hasPromotedReplica({ nodes }: Topology, primaryId: string): boolean {
+  const historyId = nodes.find(({ nodeId }) => nodeId === primaryId)?.replication?.historyId
+  return nodes.some(({ nodeId, role, answers, replication }) => nodeId !== primaryId && role === 'primary' && answers === true && (historyId === undefined || replication?.earlier?.historyId === historyId))
+}
