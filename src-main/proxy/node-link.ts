@@ -36,8 +36,9 @@ export class GreetingRefused extends ConnectFailure {
   }
 }
 
-/** Whether another attempt may succeed, at this node or its successor. */
-export function isOutOfReach({ reason }: ConnectFailure): boolean {
+/** Whether another attempt may succeed, at this node or its successor. The node is not to blame if the proxy has run out of sockets. */
+export function isOutOfReach({ reason, detail }: ConnectFailure): boolean {
+  if (/\bE[MN]FILE\b|Too many open files/.test(detail)) return false
   return reason === 'unreachable' || reason === 'timeout' || reason === 'lost' || reason === 'tunnel'
 }
 

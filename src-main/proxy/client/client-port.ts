@@ -8,7 +8,7 @@ import { errorReply, isError, isNoAuth } from '../replies.ts'
 import { ClientInput } from './client-input.ts'
 import { ClientLinks } from './client-links.ts'
 import { ClientOutput, type Turn } from './client-output.ts'
-import type { ClosingClients, Ticket } from './closing-clients.ts'
+import type { ClosingClient, ClosingClients, Ticket } from './closing-clients.ts'
 import type { MemoryBudget, MemoryUser } from './memory-budget.ts'
 import { Presence } from './presence.ts'
 import type { RunningTime } from './running-time.ts'
@@ -41,7 +41,7 @@ export interface PortParts {
 }
 
 /** An application's connection: offers its requests to a session, and decides when it and its links are read. */
-export class ClientPort implements MemoryUser {
+export class ClientPort implements MemoryUser, ClosingClient {
   readonly socket: Socket
   readonly links: ClientLinks
   readonly presence: Presence
@@ -76,7 +76,7 @@ export class ClientPort implements MemoryUser {
       isReadingSlowly: () => this.#isReadingSlowly,
       isReset: () => this.socket.destroyed,
       onGone: () => this.#onGone(),
-      onRelease: () => parts.closing.release(this),
+      onOverdue: () => parts.closing.expire(this),
       onExpired: () => this.close(),
     })
     this.socket.allowHalfOpen = true
@@ -129,7 +129,7 @@ export class ClientPort implements MemoryUser {
     if (this.isClosed) return
     this.#isStalled = false
     this.#wasRefused = isError(reply) && (!this.hasLogin || /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply))
-    if (this.#wasRefused) this.#parts.closing.release(this)
+    if (this.#wasRefused) this.#parts.closing.expire(this)
     this.#output.answer(turn, reply)
     // Most clients wait for each reply. Then nothing else can go out with it.
     if (!this.#isBusy && !this.#isOffering && turn.request !== undefined) this.#output.flush()
@@ -187,6 +187,16 @@ export class ClientPort implements MemoryUser {
     this.#parts.onDisconnected(reason)
   }
 
+  *unfinishedRequests(): Generator<readonly Bytes[]> {
+    yield* this.#session!.queued
+    yield* this.#output.owedRequests
+    yield* this.#input.backlog()
+  }
+
+  dropRest(): void {
+    this.presence.leave()
+  }
+
   get #isBusy(): boolean {
     return !this.isIdle || this.hasBacklog
   }
@@ -201,7 +211,8 @@ export class ClientPort implements MemoryUser {
     if (!this.#isBusy && !this.#session!.isBlocked) return this.close()
     this.presence.noteEnd()
     if (this.isClosed) return
-    if (isFirst && !this.presence.isGone && !this.#wasRefused) this.#parts.closing.hold(this, this.#unfinishedRequests())
+    if (isFirst && !this.presence.isGone) this.#parts.closing.hold(this)
+    if (this.#wasRefused) this.#parts.closing.expire(this)
     this.#work()
   }
 
@@ -210,18 +221,13 @@ export class ClientPort implements MemoryUser {
     this.#parts.onFinished()
   }
 
-  *#unfinishedRequests(): Generator<readonly Bytes[]> {
-    yield* this.#session!.queued
-    yield* this.#output.owedRequests
-    yield* this.#input.backlog()
-  }
-
   #onGone(): void {
     const isDropping = this.hasBacklog
     if (isDropping || (this.links.isConnecting && !this.isIdle)) this.#parts.onDropped()
     this.#input.clear()
     // Nobody reads replies after a reset. Closing resets the links too, so that the system does not resend what a node has not received.
-    if (this.socket.destroyed) return this.close()
+    if (this.socket.destroyed && this.presence.hasWaited) return this.close()
+    this.#parts.closing.release(this)
     if (isDropping) this.say(errorReply('ERR The proxy did not run this command and those after it: the connection was closed while they had to wait.'))
     this.links.end()
     this.end()
@@ -252,7 +258,7 @@ export class ClientPort implements MemoryUser {
     // A client that writes a whole pipeline before it reads would wait for ever. So its requests or its replies are kept, whichever are fewer.
     this.links.setPaused(this.#isReadingSlowly && !isFarAhead, this.#session!.awaitedLink)
     if (isFarAhead && !this.hasLogin && !this.#isBusy) void this.#checkLogin()
-    const isWanted = !isFarAhead || this.#isStalled
+    const isWanted = !isFarAhead || this.#isStalled || (this.hasLogin && aheadBytes < this.#parts.budget.spareBytes)
     if (!isWanted) this.#stallTimer ??= setTimeout(() => this.#checkStall(), STALL_MS)
     if (isWanted === this.#isReading) return
     this.#isReading = isWanted

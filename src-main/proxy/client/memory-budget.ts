@@ -48,6 +48,11 @@ export class MemoryBudget {
     this.#usedBytes = this.scriptBytes = (maxMemoryMb * MB) / 16
   }
 
+  /** How much a client may send ahead while there is room. A close shows only behind all that was sent before it. */
+  get spareBytes(): number {
+    return this.#usedBytes < (this.#totalMb * MB) / 4 ? (this.#clientMb * MB) / 32 : 0
+  }
+
   add(user: MemoryUser): void {
     this.#costs.set(user, { costBytes: 0, largeSinceMs: undefined })
     this.check(user)

@@ -15,8 +15,8 @@ export interface PresenceEvents {
   isReset(): boolean
   /** Nothing more may be sent for it. */
   onGone(): void
-  /** Other clients need not wait for it any longer. */
-  onRelease(): void
+  /** Its commands still run, but other clients have waited for long enough. */
+  onOverdue(): void
   onExpired(): void
 }
 
@@ -57,6 +57,11 @@ export class Presence {
     return this.#time.nowMs - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly()
   }
 
+  /** Whether it has let time pass since its last request. */
+  get hasWaited(): boolean {
+    return this.#time.nowMs - this.#inputAtMs >= LAST_REQUEST_MS && !this.#events.isReadingSlowly()
+  }
+
   /** To be called when requests arrive, and when the client is read again after a pause. */
   noteInput(): void {
     this.#inputAtMs = this.#time.nowMs
@@ -69,24 +74,25 @@ export class Presence {
     this.#timer!.refresh()
     if (this.#progressAtMs - this.#sentAllAtMs < STEP_MS) return
     // By now, a reply to a client that has closed would have brought a reset.
-    if (this.#events.isReset()) this.#leave()
-    this.#events.onRelease()
+    if (this.#events.isReset()) this.leave()
+    else this.#events.onOverdue()
   }
 
   /** To be called at the end of the input, and at a reset. */
   noteEnd(): void {
-    const hasWaited = this.#state === 'connected' && this.#time.nowMs - Math.max(this.#inputAtMs, this.#progressAtMs) >= LAST_REQUEST_MS && !this.#events.isReadingSlowly()
+    // A reset that follows the end of the input only tells that a reply has not arrived.
+    const hasLeft = this.#state === 'connected' && (this.hasWaited || this.#events.isReset())
     if (this.#state === 'connected') {
       this.#state = 'sent-all'
       this.#sentAllAtMs = this.#time.nowMs
       this.#timer = setTimeout(() => this.#onSilence(), STEP_MS)
     }
-    if (hasWaited || this.isRetrying || this.mayHaveGivenUp) this.#leave()
+    if (hasLeft || this.isRetrying || this.mayHaveGivenUp) this.leave()
   }
 
   /** Waits before a command is tried again. @returns false if it must not be */
   async mayRetryAfter(pause: () => Promise<unknown>): Promise<boolean> {
-    if (this.hasSentAll) this.#leave()
+    if (this.hasSentAll) this.leave()
     if (this.isGone) return false
     this.#retryCount++
     await pause().finally(() => this.#retryCount--)
@@ -98,18 +104,17 @@ export class Presence {
     clearTimeout(this.#timer)
   }
 
-  #leave(): void {
+  leave(): void {
     if (this.#state === 'gone') return
     this.#state = 'gone'
     this.#events.onGone()
-    this.#events.onRelease()
   }
 
   #onSilence(): void {
     if (this.#time.nowMs - this.#progressAtMs < STEP_MS / 2) return void this.#timer!.refresh()
     const isReadingSlowly = this.#events.isReadingSlowly()
     this.#timer = isReadingSlowly ? this.#timer!.refresh() : setTimeout(() => this.#events.onExpired(), LAST_REPLY_MS)
-    if (!isReadingSlowly) this.#leave()
-    this.#events.onRelease()
+    if (isReadingSlowly) this.#events.onOverdue()
+    else this.leave()
   }
 }

@@ -107,7 +107,7 @@ export class Recorder {
     const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
     if (earlier === undefined) this.#countCommand(command, visitor.library)
     if (typeof outcome === 'string') this.outages.noteReply(attempt.node, nowMs)
-    else this.outages.noteSilence(attempt.node, attempt.sentAtMs, nowMs)
+    else this.outages.noteSilence(attempt.node, command.mayBlock ? nowMs : attempt.sentAtMs, nowMs)
     const isPlain = typeof outcome === 'string' && !isError(outcome)
     if (isPlain && command.isRead && command.hasKeys && this.#map.isReplica(attempt.node)) visitor.library.counts.replicaReads++
     if (isPlain && this.#options.onTrace === undefined) return

@@ -44,11 +44,8 @@ export class ConnectionCommands {
     return subcommand === 'id' ? integerReply(this.#id) : reply
   }
 
-  reset(): void {
-    const { parts, port } = this.#courier
+  reset(): Promise<void> {
     this.#name = ''
-    this.#courier.closeLinks()
-    this.#courier.take(parts.greeting, undefined)
-    port.hasLogin = false
+    return this.#courier.reset()
   }
 }

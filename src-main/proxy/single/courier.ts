@@ -5,7 +5,7 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { type CommandFacts, factsOf } from '../command-facts.ts'
 import { firstGreeting, type Greeting, keyOf } from '../greeting.ts'
-import { GreetingRefused, isOutOfReach, type NodeLink } from '../node-link.ts'
+import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
 import { failureReply, isError, isNoAuth } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
@@ -23,6 +23,9 @@ export class Courier implements Sender {
   greeting: Greeting
   replyBytes = 0
   blockedLink: NodeLink | undefined
+  /** By the first reply since it connected or was reset: whether it has had to log in, and has not. */
+  #lacksLogin: boolean | undefined
+  #mayBeginFor: Greeting | undefined
   readonly #links = new Map<NodeAddress, NodeLink>()
   readonly #unlisten: () => void
 
@@ -32,6 +35,15 @@ export class Courier implements Sender {
     this.visitor = visitor
     this.greeting = parts.greeting
     this.#unlisten = parts.map.onRead((gone) => gone.forEach((node) => this.#links.get(node)?.closeIfSilent()))
+  }
+
+  /** A server asks such a client again as soon as the default user has a password again. A link that was opened in between would not. */
+  get lacksLogin(): boolean {
+    return this.#lacksLogin === true
+  }
+
+  noteReply(reply: Bytes): void {
+    if (this.#lacksLogin === undefined && (!isError(reply) || isNoAuth(reply))) this.#lacksLogin = isNoAuth(reply)
   }
 
   factsOf(name: string, args: readonly Bytes[]): CommandFacts {
@@ -45,8 +57,11 @@ export class Courier implements Sender {
     known?.close()
     const link = this.port.links.open(node, this.greeting)
     this.#links.set(node, link)
-    // A node closes the links of a user who is deleted.
-    link.onClosed(() => (this.port.hasLogin = false))
+    link.onClosed((failure) => {
+      this.port.hasLogin = false
+      this.#mayBeginFor = undefined
+      if (link.isOpen && !(failure instanceof LinkClosed) && this.greeting.auth !== undefined) void this.#disconnectIfLockedOut(node)
+    })
     return link
   }
 
@@ -96,24 +111,43 @@ export class Courier implements Sender {
     return this.#askAny(owner ?? this.#linkedNode(), (node) => this.linkTo(node).ask(args))
   }
 
-  /** What any primary says to a command in a transaction, which is then discarded. */
-  queueOnly(args: readonly Bytes[]): Promise<Bytes> {
+  /** What any primary says to a command in a transaction, which is then discarded with all that its link watches. Without a command: to MULTI. */
+  queueOnly(args?: readonly Bytes[]): Promise<Bytes> {
     return this.#askAny(this.#linkedNode(), async (node) => {
       const link = this.linkTo(node)
       const begun = await link.ask(['MULTI'])
       if (isError(begun)) return begun
-      const [reply, discarded] = await Promise.all([link.ask(args), link.ask(['DISCARD'])])
+      const [reply, discarded] = await Promise.all([args === undefined ? begun : link.ask(args), link.ask(['DISCARD'])])
       // Without the right to DISCARD, the link would stay in the transaction.
       if (discarded.startsWith('-NOPERM')) link.close()
       return reply
     })
   }
 
+  /** Asks once for each login. A node checks it again at each EXEC. @returns the error reply if the user may not begin a transaction */
+  async checkMulti(): Promise<Bytes | undefined> {
+    const reply = this.#mayBeginFor === this.greeting ? undefined : await this.queueOnly()
+    if (reply?.startsWith('-NOPERM') === true) return reply
+    this.#mayBeginFor = this.greeting
+    return undefined
+  }
+
   /** @returns the error reply if the application has to log in first */
   async checkLogin(slot?: CommandFacts['slot']): Promise<Bytes | undefined> {
-    const reply = await this.probe(['PING'], slot)
-    this.port.hasLogin = !isError(reply) || AFTER_LOGIN.test(reply)
+    const isAfterLogin = (reply: Bytes): boolean => !isError(reply) || AFTER_LOGIN.test(reply)
+    let reply = await this.probe(['PING'], slot)
+    this.noteReply(reply)
+    if (this.lacksLogin && isAfterLogin(reply)) reply = await this.#askAny(this.#linkedNode(), (node) => this.#pingAnew(node))
+    this.port.hasLogin = isAfterLogin(reply)
     return this.port.hasLogin ? undefined : reply
+  }
+
+  /** A server decides at once whether a client that it has reset needs a login. */
+  async reset(): Promise<void> {
+    this.closeLinks()
+    this.greeting = this.parts.greeting
+    this.#lacksLogin = undefined
+    await this.checkLogin()
   }
 
   /**
@@ -129,17 +163,13 @@ export class Courier implements Sender {
       const link = (asked = isSpare ? this.port.links.open(node, firstGreeting(undefined)) : this.linkTo(node))
       return link.ask(args).finally(() => (isSpare ? link.close() : undefined))
     })
-    if (!isError(reply)) this.take(greeting, asked)
+    if (!isError(reply)) this.#take(greeting, asked)
     // Before 7.2, a HELLO whose later option is wrong has logged in all the same.
     else if (args.length > 5 && !isNoAuth(reply) && !reply.startsWith('-WRONGPASS')) asked?.close()
     this.port.hasLogin ||= !isError(reply) && asked!.isUsable
+    if (this.greeting.auth !== undefined) this.#lacksLogin = false
+    else if (this.#lacksLogin === undefined && isError(reply)) await this.checkLogin()
     return reply
-  }
-
-  /** @param greeted a link that has the new greeting already */
-  take(greeting: Greeting, greeted: NodeLink | undefined): void {
-    if (keyOf(greeting) !== keyOf(this.greeting)) this.closeLinks(greeted)
-    this.greeting = greeting
   }
 
   closeLinks(except?: NodeLink): void {
@@ -148,6 +178,25 @@ export class Courier implements Sender {
 
   close(): void {
     this.#unlisten()
+  }
+
+  /** @param greeted a link that has the new greeting already */
+  #take(greeting: Greeting, greeted: NodeLink | undefined): void {
+    if (keyOf(greeting) !== keyOf(this.greeting)) this.closeLinks(greeted)
+    this.greeting = greeting
+  }
+
+  #pingAnew(node: NodeAddress): Promise<Bytes> {
+    const link = this.port.links.open(node, this.greeting)
+    return link.ask(['PING']).finally(() => link.close())
+  }
+
+  /** A node closes the connections of a user who is deleted. It also closes idle ones, and those are only replaced. */
+  async #disconnectIfLockedOut(node: NodeAddress): Promise<void> {
+    if (this.port.isClosed || this.port.presence.hasSentAll) return
+    const { greeting } = this
+    const isLockedOut = await this.#pingAnew(node).then(() => false, (failure: unknown) => failure instanceof GreetingRefused && failure.reply.startsWith('-WRONGPASS'))
+    if (isLockedOut && greeting === this.greeting && !this.port.isClosed) this.port.disconnect('a node has closed its connection, and no longer accepts its login')
   }
 
   #linkedNode(): NodeAddress {

@@ -12,6 +12,7 @@ import type { Attempt, Visitor } from '../report/recorder.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000
+export const MAY_HAVE_RUN = 'The command may or may not have run.'
 const MOST_PAUSE_MS = 100
 /** So many redirects in a row are followed without a pause. */
 const QUICK_HOPS = 3
@@ -32,6 +33,7 @@ export interface Sender {
   /** Where a command waits that may block. */
   blockedLink: NodeLink | undefined
   linkTo(node: NodeAddress): NodeLink
+  noteReply(reply: Bytes): void
 }
 
 /** What one attempt came to. */
@@ -112,6 +114,7 @@ export class Errand implements Attempt, Waiter {
     const reply = this.#askingRefusal !== undefined && received.startsWith('-MOVED ') ? this.#askingRefusal : received
     this.outcome = reply
     sender.replyBytes += reply.length
+    sender.noteReply(reply)
     if (isError(reply)) this.#failedAtMs ??= performance.now()
     else sender.port.hasLogin = true
     sender.parts.recorder.hop(this, reply, performance.now())
@@ -139,7 +142,7 @@ export class Errand implements Attempt, Waiter {
     if (typeof outcome === 'string') return undefined
     const { failure, wasSent } = outcome
     if (failure instanceof GreetingRefused) return PASSING.test(failure.reply) ? undefined : failure.reply
-    if (wasSent && !this.command.isRead) return failureReply(new Error(`${failure.message} The command may or may not have run.`))
+    if (wasSent && !this.command.isRead) return failureReply(new Error(`${failure.message} ${MAY_HAVE_RUN}`))
     return isOutOfReach(failure) ? undefined : failureReply(failure)
   }
 

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import { keySlot } from '../../engine/key-slot.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import type { Session } from '../client/session.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
@@ -8,6 +9,7 @@ import { arrayReply, bulkReply, errorReply, failureReply, isError, OK } from '..
 import type { Visitor } from '../report/recorder.ts'
 import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
+import { MAY_HAVE_RUN } from './errand.ts'
 import { isNotAvailable, notAvailable, runKeyless } from './keyless-commands.ts'
 import { Pipeline } from './pipeline.ts'
 import { canBeSplit, runSplit } from './split-commands.ts'
@@ -65,7 +67,7 @@ export class SingleSession implements Session {
     if (this.#isBusy) return false
     const command = this.#courier.factsOf(name, args)
     const refusal = this.#courier.parts.refusalOf(args)
-    const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening
+    const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening && !this.#courier.lacksLogin
     if (isPlain && typeof command.slot === 'number') return this.#pipeline.send(command, command.slot)
     if (!this.#port.isIdle) return false
     this.#runAlone(command, refusal === undefined ? this.#runIfLoggedIn(command) : this.#refuse(command, refusal))
@@ -95,7 +97,9 @@ export class SingleSession implements Session {
     this.isBlocked = mayBlock
     void reply.catch(failureReply).then((bytes) => {
       // A server closes without a reply when the input of a blocked client ends.
-      if (mayBlock && this.#port.presence.hasSentAll && this.#courier.blockedLink?.isClosed === true && isError(bytes)) return this.#port.close()
+      // Nor is there one if it fails meanwhile. Workers then connect again, but take an error for a fault of their own.
+      const isLost = mayBlock && this.#courier.blockedLink?.isClosed === true && isError(bytes)
+      if (isLost && (this.#port.presence.hasSentAll || bytes.includes(MAY_HAVE_RUN))) return this.#port.close()
       this.#isBusy = this.isBlocked = false
       this.#courier.replyBytes = 0
       this.#courier.blockedLink = undefined
@@ -108,7 +112,7 @@ export class SingleSession implements Session {
     const { name, args, slot } = command
     if (name === 'client') this.#courier.parts.recorder.noteName(this.#courier.visitor, args)
     if (!this.#courier.parts.map.commands.accepts(args)) return this.#runUnknown(command)
-    if (this.#port.hasLogin || WITHOUT_LOGIN.has(name)) return this.#run(command)
+    if ((this.#port.hasLogin && !this.#courier.lacksLogin) || WITHOUT_LOGIN.has(name)) return this.#run(command)
     return this.#courier.checkLogin(slot).then((refusal) => (refusal === undefined ? this.#run(command) : this.#refuse(command, refusal)))
   }
 
@@ -167,7 +171,8 @@ export class SingleSession implements Session {
     const refusal = refusalOf(args)
     if (refusal !== undefined) return this.#refuse(command, refusal)
     if (map.commands.accepts(args)) return this.#runIfLoggedIn(this.#noteBlocking(this.#courier.factsOf(name, args)))
-    if (!this.#transaction.isOpen) return this.#courier.ask({ ...command, mayBlock: false })
+    // The first argument is most likely a key, and its node may be the only one that knows the command.
+    if (!this.#transaction.isOpen) return this.#courier.errand({ ...command, mayBlock: false }, map.ownerOf(keySlot(args[1] ?? ''))).finish()
     if (name === 'exec') this.#transaction.discard()
     this.#transaction.spoil()
     const reply = await this.#courier.queueOnly(args)
@@ -184,11 +189,11 @@ export class SingleSession implements Session {
     return OK
   }
 
-  #reset(): Bytes {
+  async #reset(): Promise<Bytes> {
     if (this.#transaction.isOpen) this.#transaction.discard()
     this.#transaction.unwatch()
     this.#subscriptions.close()
-    this.#connection.reset()
+    await this.#connection.reset()
     return '+RESET\r\n'
   }
 }

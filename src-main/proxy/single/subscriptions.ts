@@ -76,7 +76,14 @@ export class Subscriptions {
 
   /** @param names none for all */
   unsubscribe(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
-    return this.#change(async () => (await this.#leaveAll(kind, names.length > 0 ? names : [...this.#held[kind].keys()])) || this.#confirmation(`${kind}unsubscribe`, undefined, kind))
+    return this.#change(async () => {
+      const held = this.#held[kind]
+      const left = names.length > 0 ? names : [...held.keys()]
+      // With nothing to leave, no node would see the command.
+      const reply = left.some((name) => held.has(name)) ? '' : await this.#courier.probe([`${kind}unsubscribe`])
+      if (reply.startsWith('-NOPERM')) return reply
+      return (await this.#leaveAll(kind, left)) || this.#confirmation(`${kind}unsubscribe`, undefined, kind)
+    })
   }
 
   /** For another user. What that one may not subscribe to ends the connection. */

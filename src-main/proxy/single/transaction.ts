@@ -69,8 +69,11 @@ export class Transaction {
     return this.#watches[0]?.node
   }
 
-  begin(): Bytes {
+  async begin(): Promise<Bytes> {
     if (this.isOpen) return errorReply('ERR MULTI calls can not be nested')
+    // Asking would end a WATCH.
+    const refusal = this.#watches.length > 0 ? undefined : await this.#courier.checkMulti()
+    if (refusal !== undefined) return refusal
     this.#queued = []
     return OK
   }

@@ -7,7 +7,7 @@ import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { CLUSTER_ARGUMENTS, TribCluster } from '../trib-cluster.ts'
 import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
-import { LATE, RawClient } from './raw-client.ts'
+import { CLOSED, LATE, RawClient } from './raw-client.ts'
 
 /* The key a is on the third primary, b on the first. */
 
@@ -59,6 +59,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     expect(new Set(await answered)).toEqual(new Set(['$-1']))
     await delay(1000)
     expect(await cluster.nodes[0]!.call('get', 'b')).toBe('acknowledged')
+  })
+
+  it('a single endpoint closes the connection of a blocked worker, and dates the failover by the crash', async () => {
+    const cluster = await startCluster(1)
+    const proxy = await proxyFor('single', [cluster.address(0)])
+    const worker = clientAt(proxy.port)
+    expect(await worker.ask('BRPOP a 0', 1500)).toBe(LATE)
+    const crashedAtMs = Date.now()
+    await cluster.nodes[2]!.crash()
+    expect([await worker.read(1), await clientAt(proxy.port).ask('SET a 1')]).toEqual([[CLOSED], '+OK'])
+    expect((await proxy.stop()).outages[0]!.sinceMs).toBeGreaterThan(crashedAtMs - 500)
   })
 
   it('a single endpoint whose own password has expired says so, and still finds the successor', async () => {
@@ -173,6 +184,18 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail')).each(MOD
   })
 })
 
+it.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('a single endpoint lets no slow pipeline of a client that has closed overwrite a later write', async () => {
+  const cluster = await startCluster(0)
+  const { port } = await proxyFor('single', [cluster.address(0)])
+  const [closing, later] = [clientAt(port), clientAt(port)]
+  await later.ask('GET c')
+  const sent = closing.sayLast(...Array.from({ length: 3000 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']), 'SET c abandoned')
+  await until('its first command is answered', () => closing.replies.length > 1)
+  expect(await later.ask('SET c acknowledged')).toBe('+OK')
+  expect((await sent).at(-1)).toContain('did not run')
+  expect(await later.ask('GET c')).toBe('$12\r\nacknowledged')
+})
+
 it('a single endpoint follows the majority when the node that it was given is cut off', async () => {
   await using sandbox = await startSandbox({ nodeTimeoutMs: 1000, relay: true })
   const seed = sandbox.nodes[0]!
@@ -197,6 +220,7 @@ describe.skipIf((['redis-7.2', 'redis-8.8'] as const).some((kind) => isKindMissi
     await upgrade(cluster.nodes[2]!)
     await upgrade(cluster.nodes[1]!)
     expect(await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'EXEC', 'HGET a f')).toEqual(['+OK', expect.stringMatching(/^-ERR/), expect.stringMatching(/^-EXECABORT/), '$1\r\nv'])
+    expect(await client.ask('HTTL a FIELDS 1 f')).toBe('*1\r\n:-1')
     await upgrade(cluster.nodes[0]!)
     await until('the command is queued', async () => (await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'DISCARD'))[1] === '+QUEUED')
     expect(await client.say('HGET a f', 'MULTI', 'HGETDEL a FIELDS 1 f', 'EXEC')).toEqual(['$1\r\nv', '+OK', '+QUEUED', '*1\r\n*1\r\n$1\r\nv'])

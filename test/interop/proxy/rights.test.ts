@@ -6,7 +6,6 @@ import { freePorts } from '../../support/free-ports.ts'
 import { isMissing, slotscope } from '../../support/program.ts'
 import { startNodes, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../support/server-kinds.ts'
-import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
 import { CLOSED } from './raw-client.ts'
@@ -101,8 +100,31 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await client.say('BLPOP {b}q 0.01', 'AUTH app new', 'GET a', 'MULTI', 'INCR b', 'EXEC')).toEqual(['*-1', '+OK', '$-1', '+OK', '+QUEUED', '*1\r\n:1'])
       await everywhere('ACL SETUSER app resetpass >newer')
       await everywhere('CLIENT KILL USER app')
-      await until('its links are gone', async () => (await client.ask('GET a')).startsWith('-WRONGPASS'))
-      expect(await client.say('MULTI', 'AUTH app newer', 'GET a')).toEqual([refused('WRONGPASS'), '+OK', '$-1'])
+      expect(await client.read(2)).toEqual([expect.stringContaining('no longer accepts its login'), CLOSED])
+    })
+
+    it('replaces a link that a node has closed while the login is valid', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* +@all')
+      const client = clientAt(await start())
+      await client.say('AUTH app pw', 'GET b')
+      await everywhere('CLIENT KILL USER app')
+      expect(await client.say('GET b', 'ACL WHOAMI')).toEqual(['$-1', '$3\r\napp'])
+    })
+
+    it('refuses MULTI and UNSUBSCRIBE to a user without those rights', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* +@read')
+      expect((await clientAt(await start()).say('AUTH app pw', 'MULTI', 'GET a', 'UNSUBSCRIBE')).slice(1)).toEqual([refused('NOPERM'), '$-1', refused('NOPERM')])
+    })
+
+    it('asks again for a password that was lifted for a while', async () => {
+      const port = await start()
+      await everywhere('ACL SETUSER default >pw')
+      const client = clientAt(port)
+      expect(await client.ask('GET b')).toEqual(refused('NOAUTH'))
+      await everywhere('ACL SETUSER default nopass')
+      expect(await client.ask('GET a')).toBe('$-1')
+      await everywhere('ACL SETUSER default >pw')
+      expect(await client.say('GET a', 'AUTH pw', 'GET a')).toEqual([refused('NOAUTH'), '+OK', '$-1'])
     })
 
     it('subscribes as the user who has logged in last', async () => {
