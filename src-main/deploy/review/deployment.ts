@@ -107,8 +107,10 @@ export interface Ping {
   readonly isBeforeOwnServer: boolean
 }
 
-/** Enough for the create script of the largest export, and a few seconds at most. */
+/** A few seconds at most. */
 const MOST_STEPS = 400_000
+/** Enough for 100 nodes on one machine. */
+const MOST_EXPORT_STEPS = 800_000
 export const MOST_SERVERS = 5000
 
 /** All that the files would start. */
@@ -136,19 +138,19 @@ export class Deployment {
   hasRolesSetLater = false
   readonly #budget: { steps: number }
 
-  constructor(opened: OpenedFiles, budget = { steps: MOST_STEPS }) {
+  constructor(opened: OpenedFiles, budget = { steps: 0 }) {
     this.opened = opened
     this.#budget = budget
   }
 
   /** For reading something whose servers don't count. */
   scratch(opened = this.opened): Deployment {
-    return new Deployment(opened, this.#budget)
+    return Object.assign(new Deployment(opened, this.#budget), { isExport: this.isExport })
   }
 
   /** @throws NotFollowed */
   spend(steps: number): void {
-    if ((this.#budget.steps -= steps) < 0) throw new NotFollowed('too many commands')
+    if ((this.#budget.steps += steps) > (this.isExport ? MOST_EXPORT_STEPS : MOST_STEPS)) throw new NotFollowed('too many commands')
   }
 
   addPlace(kind: Place['kind'], name: string, more: Partial<Place>): Place {
