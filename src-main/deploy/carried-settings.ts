@@ -1,8 +1,11 @@
 import { allDirectives } from '../engine/check-config.ts'
 import type { Directive } from '../engine/config/directive.ts'
+import type { Blueprint } from './blueprint.ts'
 
 /** Written even where they have their defaults, because those who deploy look for them. */
 const ALWAYS = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events']
+/** The table has the defaults of Redis, and Valkey has others for these. */
+const OTHER_IN_VALKEY = /^(lazyfree-|replica-lazy-flush$|repl-backlog-size$)/
 /** Addresses, files, logins, logs and the start of syncs are the export's own. */
 const OWN = /^tls-|port$|announce-(ip|hostname)$|^bind|^unixsocket|file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync|^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|acl-pubsub-default|rdb-del-sync-files)$/
 /** These suit one node, machine or build, or would keep the export's scripts from failing over. */
@@ -24,14 +27,14 @@ const SETTINGS: readonly Setting[] = [
 export const SETTING_NAMES: readonly string[] = SETTINGS.flatMap(namesOf)
 
 /** The lines that give an export the source's settings, and the names of those that it does not get. */
-export function carrySettings(values: ReadonlyMap<string, string | undefined>): { lines: string[]; left: string[] } {
+export function carrySettings(values: ReadonlyMap<string, string | undefined>, server: Blueprint['server']): { lines: string[]; left: string[] } {
   const lines: string[] = []
   const left: string[] = []
   for (const setting of SETTINGS) {
     const name = namesOf(setting).find((each) => values.get(each) !== undefined)
     if (name === undefined) continue
     const value = values.get(name)!
-    if (value === setting.defaultValue && !ALWAYS.includes(setting.name)) continue
+    if (value === setting.defaultValue && !ALWAYS.includes(setting.name) && !(server === 'valkey' && OTHER_IN_VALKEY.test(name))) continue
     if (LEFT.test(setting.name) || !PLAIN_VALUE.test(value)) left.push(name)
     else lines.push(...wordsOf(setting, value).map((words) => `${name} ${words}`))
   }

@@ -22,10 +22,10 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
     if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
     const info = parseInfoFields(`${replyBytes(server) ?? ''}\n${replyBytes(memory) ?? ''}`)
-    const { lines: settings, left } = carrySettings(config)
+    const program = programOf(info)
+    const { lines: settings, left } = carrySettings(config, program.server)
     const moduleNames = modulesOf(replyBytes(modules) ?? '')
     const hasTls = options.path?.speaksTls === true || Number(config.get('tls-port')) > 0
-    const program = programOf(info)
     return {
       ...program,
       shards: checkedShards(shardsOf(parseClusterNodes(replyBytes(nodes) ?? ''))),
@@ -59,7 +59,7 @@ export function blueprintOfPlan({ kind, nodes, steps }: OperationPlan): Blueprin
 
 function shardsOf(lines: readonly ClusterNodeLine[]): Blueprint['shards'] {
   const primaries = lines.filter(({ role, slotRanges }) => role === 'primary' && slotRanges.length > 0).sort((a, b) => a.slotRanges[0]![0] - b.slotRanges[0]![0])
-  return primaries.map(({ nodeId, slotRanges }) => ({ slotRanges, replicaCount: lines.filter(({ primaryId }) => primaryId === nodeId).length }))
+  return primaries.map(({ nodeId, slotRanges }) => ({ slotRanges, replicaCount: lines.filter(({ primaryId, flags }) => primaryId === nodeId && !flags.has('noaddr')).length }))
 }
 
 function checkedShards(shards: Blueprint['shards']): Blueprint['shards'] {

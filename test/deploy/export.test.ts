@@ -2,6 +2,7 @@ import type { IStatefulSet } from 'kubernetes-models/apps/v1'
 import { describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { type Blueprint, type Layout, plannedBlueprint } from '../../src-main/deploy/blueprint.ts'
+import { carrySettings } from '../../src-main/deploy/carried-settings.ts'
 import type { DeployFormat } from '../../src-main/deploy/deploy-data.ts'
 import { DEFAULT_LAYOUT, exportFiles } from '../../src-main/deploy/export.ts'
 
@@ -36,6 +37,11 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('an e
 it('warns where a restart would hold up a shard', () => {
   const needingOne = (replicas: number): Blueprint => ({ ...plannedBlueprint(3, replicas), settings: ['appendonly yes', 'maxmemory 1000000', 'min-replicas-to-write 1'] })
   expect([0, 1, 2].map((replicas) => warningsOf('kubernetes', needingOne(replicas)))).toEqual([['no-replica', 'min-replicas'], ['min-replicas'], []])
+})
+
+it('keeps a setting of Valkey that has the default of Redis', () => {
+  const values = new Map([['lazyfree-lazy-user-del', 'no'], ['timeout', '0']])
+  expect([carrySettings(values, 'valkey').lines, carrySettings(values, 'redis').lines]).toEqual([['lazyfree-lazy-user-del no'], []])
 })
 
 describe('several machines', () => {
@@ -133,6 +139,7 @@ it.each<[DeployFormat, Partial<Layout>, RegExp]>([
   ['systemd', { host: '10.0.0.1,127.0.0.1' }, /cannot reach a loopback/],
   ['systemd', { host: '10.0.0.1,10.0.0.2' }, /takes 3 machines/],
   ['systemd', { host: '10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4' }, /more machines than the 3 nodes/],
+  ['compose', { host: '172.30.1.5' }, /in a network that the containers get/],
   ['compose', { image: 'redis:7 $(id)' }, /The image must be/],
   ['kubernetes', { memory: '4GB' }, /A size must be/],
   ['kubernetes', { memory: '1Gi' }, /at least 1280Mi/],

@@ -9,7 +9,7 @@ import { secretNames } from '../scripts/secrets-script.ts'
 import { asOptions, confText, IMAGE_UID, portLines, protectedModeLine, yamlText } from './common-text.ts'
 import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
 
-const SUBNETS = { primaries: '172.30.0', replicas: '172.31.0' } as const
+const SUBNETS = { primaries: '172.30.0', replicas: '172.30.1' } as const
 const FIRST_HOST = 11
 const MOST_NODES = 240
 const CONF = '/usr/local/etc/redis/redis.conf'
@@ -22,6 +22,8 @@ const SECRETS = '/run/secrets'
  */
 export function composeFiles(deployment: Deployment): ExportedFile[] {
   const { hosts, nodes } = deployment
+  const inside = hosts.find((host) => host !== DOCKER_GATEWAY && Object.values(SUBNETS).some((subnet) => host.startsWith(`${subnet}.`)))
+  if (inside !== undefined) throw new DeployRefusal(`${inside} is in a network that the containers get (${Object.values(SUBNETS).map((subnet) => `${subnet}.0/24`).join(', ')}), so they could not reach it. Give another address.`)
   const first = serviceName(nodes[0]!)
   return machineFiles(deployment, {
     files: (own) => ownFiles(deployment, own),

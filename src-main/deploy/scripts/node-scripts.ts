@@ -119,7 +119,7 @@ ask "$self" config set cluster-replica-no-failover yes >/dev/null
 sleep ${drainSeconds}
 must_hand_over
 # A server refuses to stop while it writes its first append-only file after a sync.
-within 30 has_written_aof || echo "$self is still rewriting its append-only file."
+within 3600 has_written_aof || echo "$self is still rewriting its append-only file."
 trap - EXIT
 `)
 }

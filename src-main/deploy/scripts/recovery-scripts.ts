@@ -5,7 +5,7 @@ import { clusterScript } from './script.ts'
 
 /*
  * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So no node sends a copy until it has its place
- * in the cluster. A replica also starts without that address, and a node without keys first lets a running replica take over.
+ * in the cluster. A node without keys also first lets a running replica take over.
  */
 
 /** The largest value of repl-diskless-sync-delay. Unlike an ACL rule, a delay needs no user in the configuration, which would rule out an aclfile. */
@@ -39,7 +39,7 @@ done
 }
 
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
-export const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*}
+const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*}
 refuse() { fail "The primary in $folder has $1, and its replicas would copy that. Restore its append-only file, or remove $STATE to let a replica take over."; }
 # With its id and its slots, this node would be followed whatever keys it has.
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
@@ -54,20 +54,9 @@ fi
 
 export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
 
-/**
- * Ends the script if the node at `$STATE` has its keys on disk.
- * @param forgetsAll whether a replica forgets the other primaries too. Valkey would take an old address from the gossip of another replica.
- */
-export function forgetPrimaryAddress({ isPersistent }: Deployment, forgetsAll = false): string {
-  return `# Another node may have the address of this replica's primary by now. The primary itself tells it again, with its id.
-if [ -s "$STATE" ]; then
-  awk 'NR == FNR { if ($3 ~ /myself/) primary = $4; next }
-    ${forgetsAll ? 'primary != "-" && $3 ~ /master/' : '$1 == primary'} { $2 = substr($2, match($2, /:[0-9]+@/)); $3 = "master,noaddr" }
-    { print }' "$STATE" "$STATE" > "$STATE.new"
-  sync "$STATE.new"
-  mv "$STATE.new" "$STATE"${isPersistent ? '\n  exit 0' : ''}
-fi
-`
+/** Ends the script if the node at `$STATE` has its keys on disk. */
+export function exitWithKeys({ isPersistent }: Deployment): string {
+  return `${REFUSE_WITHOUT_KEYS}${isPersistent ? '[ ! -s "$STATE" ] || exit 0\n' : ''}`
 }
 
 const BEST_OF = `# best_of NODE...: the replica that got furthest. A restart resets the offset, and then the number of keys decides.
@@ -113,8 +102,7 @@ STATE=\${dir:-.}/nodes.conf
 # The server will say that its port is taken.
 ! is_live "$HOST:$PORT" || exit 0
 
-${REFUSE_WITHOUT_KEYS}
-${forgetPrimaryAddress(deployment, deployment.server === 'valkey')}
+${exitWithKeys(deployment)}
 ${BEST_OF}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')
 SHARDS="${shardLines.join('\n')}"
@@ -128,7 +116,8 @@ has_no_orphans() {
   return 1
 }
 
-# This node has no keys. A replica that waits for it would copy that, so it must take over first.
+# This node has no keys, so a replica that waits for it takes over first. With a new id it may start anyway, since it then sends no copy.
+[ -s "$STATE" ] || { within 10 has_no_orphans || :; exit 0; }
 wait_for "a replica with the keys of $HOST:$PORT has taken over. If most primaries are down, start them, or run CLUSTER FAILOVER TAKEOVER on that replica" has_no_orphans
 `)
 }

@@ -51,7 +51,6 @@ must() {
 field() (node=$1; name=$2; shift 2; ask "$node" "$@" | sed -n "s/^$name://p")
 has() { printf '%s\\n' "$1" | grep -qx "$2"; }
 is_live() { ask "$1" ping | grep -Eq '^(PONG|LOADING|BUSY|MASTERDOWN|ERR max)'; }
-# INFO would call a replica a primary while it does not know its primary's address.
 is_replica() { ask "$1" cluster nodes | grep -q myself,slave; }
 primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
 serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }'; }

@@ -49,6 +49,6 @@ describe.skipIf(['docker-compose', 'busybox', 'openssl'].some((program) => isMis
     expect(await cli('--cluster', 'check', `${host}:7000`)).toMatch(/All nodes agree[^]*All 16384 slots covered/)
     for (const key of ['a', 'b', 'c']) expect([await cli('-p', '7000', 'set', key, key), await cli('-p', '7004', 'get', key)]).toEqual(['OK\n', `${key}\n`])
     for (const port of ['7003', '7004', '7005']) await until('each replica has its key, from the other network', async () => (await cli('-p', port, 'dbsize')) === '1\n')
-    expect((await docker.exec('node-7000', ['timeout', '1', 'redis-cli', '-h', '172.31.0.14', '-p', '7003', 'ping'])).code, 'the networks are apart').not.toBe(0)
+    expect((await docker.exec('node-7000', ['timeout', '1', 'redis-cli', '-h', '172.30.1.14', '-p', '7003', 'ping'])).code, 'the networks are apart').not.toBe(0)
   })
 })

@@ -34,6 +34,8 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     notes: [
       'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
       'Pods find each other by name at each start, so all may come back at new addresses. A pod with a new volume joins its shard as a replica; remove its old id with `slotscope trib forget`.',
+      'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
+      'If all volumes of a shard are lost, no pod is ready, because no empty pod takes the slots by itself. Restore a volume, or give the keys up: have every pod `CLUSTER FORGET` the old ids within a minute. The shard then takes its first slots again.',
       'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when the rollout has ended.',
       'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. Move all slots off a shard before you delete it.',
       ...(needsPassword ? ['Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.'] : []),

@@ -2,7 +2,7 @@ import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
-import { allowSyncsScript, BEFORE_START_PURPOSE, forgetPrimaryAddress, REFUSE_WITHOUT_KEYS, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
+import { allowSyncsScript, BEFORE_START_PURPOSE, exitWithKeys, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
 
@@ -52,9 +52,8 @@ function beforeStartScript(deployment: Deployment): DeployFile {
   return clusterScript('before-start.sh', BEFORE_START_PURPOSE, `. "$HERE/pods.sh"
 STATE=/data/nodes.conf
 
-${REFUSE_WITHOUT_KEYS}
-${forgetPrimaryAddress(deployment)}
-# This pod has no keys. A replica that waits for its primary would copy that, so it must take over first.
+${exitWithKeys(deployment)}
+# This pod has no keys, so a replica that waits for its primary takes over first.
 is_orphan() (
   node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" 'db[0-9]*:keys=.*' || exit 1
   # Its primary is surely gone, and a replica that has restarted would not stand for election by itself.
@@ -62,7 +61,10 @@ is_orphan() (
   # With its old id, this pod would be followed to any address.
   [ -s "$STATE" ] && has "$state" master_link_status:down
 )
+has_primary() { ! is_orphan "$1"; }
 for pod in $(other_pods "$SHARD"); do
+  # With a new id this pod may start anyway, since it then sends no copy.
+  [ -s "$STATE" ] || { within 10 has_primary "$pod" || :; continue; }
   while is_orphan "$pod"; do
     echo "Waiting until $pod, which has keys, takes over. If it does not, run CLUSTER FAILOVER FORCE there."
     sleep 2
@@ -121,7 +123,7 @@ until has_loaded; do sleep 0.5; done
 rounds=0
 until meet_all; take_place && [ -z "$MISSING" ]; do
   rounds=$((rounds + 1))
-  [ $((rounds % 30)) != 10 ] || echo "Still waiting for\${MISSING:- a primary or slots in this shard}."
+  [ $((rounds % 30)) != 10 ] || echo "Still waiting for\${MISSING:- a primary or slots in this shard. If all its volumes are lost, see README.md}."
   sleep $((rounds < 60 ? 1 : 10))
 done
 echo "This pod has joined the cluster."
