@@ -69,7 +69,8 @@ export class CommandBatch {
       const requests = all.slice(at, at + this.size)
       const from = this.link.address
       const { db, wantedDb } = this.conversation.state
-      if (requests.length > 1 && db === wantedDb && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
+      // A read-only connection checks each command by itself.
+      if (requests.length > 1 && this.link.access.path?.guard?.isOn !== true && db === wantedDb && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
         const replyBytes = await this.show(requests, from)
         this.size = Math.max(2, Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))))
         at += requests.length

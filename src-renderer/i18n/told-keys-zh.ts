@@ -9,6 +9,7 @@ export const KEYS: readonly Rule[] = [
   [/^The sentinel (\S+) lists no primary\. If its user .*$/, (at) => `哨兵 ${at} 没有列出任何主节点。如果其用户无权执行 SENTINEL MASTERS，请在连接时填写组名。`],
   [/^The sentinel (\S+) watches no group (.+), or its user may not run .*$/, (at, group) => `哨兵 ${at} 没有监视组 ${group}，或其用户无权执行 SENTINEL GET-MASTER-ADDR-BY-NAME。`],
   [/^Sentinels are replacing the primary, so nothing was written.*$/, '哨兵正在替换主节点，因此没有写入。请稍后重试。'],
+  [/^This server did not answer before or after it was read.*$/, '该服务器在读取之前或之后没有应答，因此无法检查其间是否丢失了键。'],
   [/^No sentinel answered, so it could not be checked.*$/, '没有哨兵应答，因此无法检查该服务器是否仍是主节点。'],
   [/^Without CLUSTER NODES it can’t be checked.*$/, '没有 CLUSTER NODES 权限，无法检查是否有槽正在迁移；迁移可能使扫描漏掉键。'],
   [/^Without INFO and SELECT it can’t be checked.*$/, '没有 INFO 和 SELECT 权限，无法检查目标是否淘汰了其他数据库中的键。'],

@@ -77,7 +77,7 @@ export class PrimaryCheck {
   async #doubtBySigns(node: NodeLabel, first: Contact | undefined): Promise<Doubt['why'] | undefined> {
     const reach = this.#reach
     if (!this.#mayHaveUnknownSentinels(node)) return undefined
-    const watched = await this.#ask(node, isWatched)
+    const watched = first?.replicaCount !== undefined || (await this.#ask(node, (connection) => isWatched(connection, hasPromotedReplica(reach.topology, node.nodeId))))
     if (watched === false) return undefined
     const { nodes } = reach.topology
     if (watched === true && (nodes.length < 2 || nodes.some(({ answers }) => answers !== true))) await sleep(PROMOTION_SHOWS_WITHIN_MS)

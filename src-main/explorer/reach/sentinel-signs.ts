@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { parseInfoFields } from '../cluster-nodes-text.ts'
 import type { NodeConnection } from '../node-connection.ts'
@@ -7,9 +8,21 @@ import type { Topology } from '../topology.ts'
 /* What servers show of sentinels that can't be asked, because they have another password or can't be reached. */
 
 const WAIT_LIMIT_MS = '200'
+/** A sentinel that switches to a new primary closes its links, and opens them again with its next timer. */
+const BACK_WITHIN_MS = 1000
+const watchedBefore = new WeakSet<NodeConnection>()
 
-/** Each sentinel subscribes to the servers that it watches. @returns undefined if the user may not ask */
-export async function isWatched(connection: NodeConnection): Promise<boolean | undefined> {
+/** @param isSuspected something points to a failover @returns undefined if the user may not ask */
+export async function isWatched(connection: NodeConnection, isSuspected = false): Promise<boolean | undefined> {
+  let watched = await hasSubscribers(connection)
+  if (watched === false && (isSuspected || watchedBefore.has(connection))) watched = await sleep(BACK_WITHIN_MS).then(() => hasSubscribers(connection))
+  if (watched === true) watchedBefore.add(connection)
+  else watchedBefore.delete(connection)
+  return watched
+}
+
+/** Each sentinel subscribes to the servers that it watches. */
+async function hasSubscribers(connection: NodeConnection): Promise<boolean | undefined> {
   const count = replyBytes(replyItems(await connection.send(['PUBSUB', 'NUMSUB', HELLO_CHANNEL]))?.[1])
   return count === undefined ? undefined : count !== '0'
 }

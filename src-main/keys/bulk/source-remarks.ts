@@ -1,4 +1,5 @@
 import { readDatabases } from '../../explorer/reach/databases.ts'
+import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import { ask } from './evictions.ts'
@@ -14,26 +15,31 @@ const LEAST_KEPT_SHARE = 0.9
 export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
   const [remarkOnSource] = await Promise.all([watchSource(job), job.reader.primaryCheck.meetPrimaries()])
   const scanned = await job.scan(filter, onKeys)
-  await remarkOnSource()
+  const unchecked = await remarkOnSource()
   job.remarkOnMoves(scanned)
   await job.remarkOnShakenNodes(job.reader, 'This primary failed or was replaced while it was read, so keys that it lost then are missing.')
+  if (job.isFlawless) for (const node of unchecked) job.remark({ text: 'This server did not answer before or after it was read, so it could not be checked whether it lost keys meanwhile.', node, isGap: true })
 }
 
-/** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after. */
-async function watchSource(job: Job): Promise<() => Promise<void>> {
+/** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after, which gives the primaries that could not be checked. */
+async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
   const { source } = job.options
-  const states = (await Promise.all(source.primaries.map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
+  const unchecked = new Set(source.primaries)
+  const states = (await Promise.all([...unchecked].map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
   return async () => {
     for (const node of source.primaries) {
       if (source.keyspace.fromReplica === true && node.role === 'replica') job.remark({ text: 'This replica was read in place of its primary, so the latest writes may be missing.', node, isGap: false })
     }
-    if (job.isHalted()) return
+    if (job.isHalted()) return []
     await Promise.all(states.map(async (before) => {
       // A node that no longer answers is reported as one that has failed.
       const now = source.staysPrimary(before.node) ? await stateAt(source, before.node) : undefined
-      if (now !== undefined) for (const text of [...replicaGaps(before, now), ...losses(before, now), ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
+      if (now === undefined) return
+      unchecked.delete(before.node)
+      for (const text of [...replicaGaps(before, now), ...losses(before, now), ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
     }))
     await remarkOnOtherDatabases(job)
+    return [...unchecked].filter((node) => source.staysPrimary(node))
   }
 }
 

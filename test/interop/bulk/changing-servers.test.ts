@@ -47,10 +47,11 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
   ])('says of its source: %s', async (text, rules, lose) => {
     const source = await lab.standalone(KIND)
     await fill(source.client, 'k', 30_000)
-    const jobId = await lab.start(rules === undefined ? source.id : await lab.connectAs(source, rules), exportAll(), 'normal')
+    const jobId = await lab.start(rules === undefined ? source.id : await lab.connectAs(source, rules), exportAll(), text.startsWith('evicted') || text.startsWith('SWAPDB') ? 'normal' : 'gentle')
     await underWay(jobId)
     await lose(source)
-    expect(verdictOf(await lab.ended(jobId))).toEqual(incompleteFor(text))
+    const job = await lab.ended(jobId)
+    expect(verdictOf(job), `after ${job.total.done} keys`).toEqual(incompleteFor(text))
   })
 
   it('does not take a replica that never synced for its primary', async () => {

@@ -74,8 +74,9 @@ describe.skipIf(isKindMissing(KIND, 'writes and the server that takes them'))('k
     // So that it stays a primary, however slow the machine is.
     await primary.call('acl', 'setuser', 'default', '-slaveof', '-replicaof')
     await failOver(port, 'shop', replica!)
-    const late = await lab.connect(primary.port, { password: PASSWORDS.servers })
-    const [job, ...outcomes] = await Promise.all([lab.run(id, DELETE), edit(id, 'a'), edit(limited, 'b'), edit(late, 'c')])
+    const late = until('the sentinel has switched, and watches the old primary again', async () => String(await askSentinel(port, 'replicas', 'shop')).includes(`:${primary.port},`) && String(await primary.call('pubsub', 'numsub', '__sentinel__:hello')).endsWith(',1'))
+      .then(() => lab.connect(primary.port, { password: PASSWORDS.servers }))
+    const [job, ...outcomes] = await Promise.all([lab.run(id, DELETE), edit(id, 'a'), edit(limited, 'b'), late.then((lateId) => edit(lateId, 'c'))])
     expect([verdictOf(job), ...outcomes]).toEqual([['incomplete', containing('was replaced')], expect.stringMatching(/^unconfirmed|nothing was written/), 'unconfirmed', 'unconfirmed'])
   })
 
@@ -99,6 +100,14 @@ describe.skipIf(isKindMissing(KIND, 'writes and the server that takes them'))('k
     await askSentinel(port, 'remove', 'shop')
     await askSentinel(port, 'monitor', 'cache', '127.0.0.1', String(cache.port), '1')
     await expect(lab.page.value('profile.open', { profileId })).rejects.toThrow('watch no group shop')
+  })
+
+  it('are read, and not written, by lines that are piped to a read-only connection', async () => {
+    const { port, client } = await lab.standalone(KIND)
+    await client.set('a', 'kept')
+    await lab.page.value('profile.save', { name: 'guarded', ...at(port), readOnly: true })
+    const { stdout, stderr } = await slotscope(['cli', '--connection', 'guarded'], { input: 'set a 1\nget a\n'.repeat(50), env: { SLOTSCOPE_HOME: lab.home, XDG_DATA_HOME: lab.home } })
+    expect([stdout.match(/kept/g)?.length, (stdout + stderr).includes('may have run')]).toEqual([50, false])
   })
 
   it('are not imported from a table whose column of hours would be ignored', async () => {
