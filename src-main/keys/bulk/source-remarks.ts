@@ -1,4 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { readDatabases } from '../../explorer/reach/databases.ts'
+import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
@@ -10,6 +13,8 @@ import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
 const MOST_NAMED = 32
 /** Without INFO, a smaller fall is put down to clients and expiries. */
 const LEAST_KEPT_SHARE = 0.9
+const FREEING_POLL_MS = 250
+const MOST_FREEING_POLLS = 20
 
 /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
 export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
@@ -33,7 +38,7 @@ async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
     if (job.isHalted()) return []
     await Promise.all(states.map(async (before) => {
       // A node that no longer answers is reported as one that has failed.
-      const now = source.staysPrimary(before.node) ? await stateAt(source, before.node) : undefined
+      const now = source.staysPrimary(before.node) ? await stateAfter(source, before) : undefined
       if (now === undefined) return
       unchecked.delete(before.node)
       for (const text of [...replicaGaps(before, now), ...losses(before, now), ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
@@ -41,6 +46,18 @@ async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
     await remarkOnOtherDatabases(job)
     return [...unchecked].filter((node) => source.staysPrimary(node))
   }
+}
+
+/** Redis 8 empties a database at once, but counts the FLUSHALL or FLUSHDB only when the memory is freed. So a fall in keys waits for that. */
+async function stateAfter(source: Reach, before: SourceState): Promise<SourceState | undefined> {
+  const now = await stateAt(source, before.node)
+  if (now?.wipeCounts === undefined || wipesBetween(before, now).length > 0 || !((now.keyCount ?? NaN) < (before.keyCount ?? NaN) * LEAST_KEPT_SHARE)) return now
+  for (let poll = 0; poll < MOST_FREEING_POLLS; poll++) {
+    const [memory] = await ask(source, before.node, [['INFO', 'memory']])
+    await sleep(FREEING_POLL_MS)
+    if (!/^lazyfree_pending_objects:[1-9]/m.test(replyBytes(memory) ?? '')) return stateAt(source, before.node)
+  }
+  return { ...now, wipeCounts: undefined }
 }
 
 /** A server that doesn't know HPTTL is read as one whose fields can't expire, but the command may only be renamed. */

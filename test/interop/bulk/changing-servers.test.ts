@@ -47,11 +47,21 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
   ])('says of its source: %s', async (text, rules, lose) => {
     const source = await lab.standalone(KIND)
     await fill(source.client, 'k', 30_000)
-    const jobId = await lab.start(rules === undefined ? source.id : await lab.connectAs(source, rules), exportAll(), text.startsWith('evicted') || text.startsWith('SWAPDB') ? 'normal' : 'gentle')
+    const jobId = await lab.start(rules === undefined ? source.id : await lab.connectAs(source, rules), exportAll(), 'normal')
     await underWay(jobId)
     await lose(source)
     const job = await lab.ended(jobId)
     expect(verdictOf(job), `after ${job.total.done} keys`).toEqual(incompleteFor(text))
+  })
+
+  it('notices a FLUSHALL that the source counts only when it has freed the memory', async () => {
+    const source = await lab.standalone(KIND)
+    await fill(source.client, 'k', 30_000)
+    await source.client.eval("redis.call('select', 1) for i = 1, 600000 do redis.call('sadd', 's' .. i % 1000, 'm' .. i) end", 0)
+    const jobId = await lab.start(source.id, exportAll(), 'normal')
+    await underWay(jobId)
+    await source.client.flushall()
+    expect((await lab.ended(jobId)).state).toBe('incomplete')
   })
 
   it('does not take a replica that never synced for its primary', async () => {
