@@ -39,13 +39,14 @@ done
 }
 
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
-const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*}
-refuse() { fail "The primary in $folder has $1, and its replicas would copy that. Restore its append-only file, or remove $STATE to let a replica take over."; }
+const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*} aof=$(setting appendfilename "$@")
+has_aof() { is_there "$folder"/*/*.manifest "$folder/\${aof:-appendonly.aof}"; }
+refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
+[ -s "$STATE" ] || [ "$(setting appendonly "$@")" != yes ] || ! has_aof || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
-  aof=$(setting appendfilename "$@")
-  is_there "$folder"/*/*.manifest "$folder/\${aof:-appendonly.aof}" || refuse 'no append-only file. It would start empty'
-  ! has_stale_aof "$folder" || refuse 'not finished its append-only file after a sync. It would start with older keys'
+  has_aof || refuse 'no append-only file. It would start as an empty primary'
+  ! has_stale_aof "$folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
 else
   # No server reads this file again, and this node gets its keys from a primary.
   rm -f "$folder"/*/temp-*.incr

@@ -88,7 +88,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     const size = await shell('./cli.sh -p 7000 dbsize')
     await until('the replica has the keys', async () => (await shell('./cli.sh -p 7003 dbsize')) === size)
     await shell('kill -STOP "$(cat data/7003/redis.pid)"\nkill -9 "$(cat data/7000/redis.pid)"\nmv data/7000/appendonly* .')
-    expect(await lab.shell('./start.sh 7000', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^The primary in data\/7000 has no append-only file/) as string })
+    expect(await lab.shell('./start.sh 7000', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^The node in data\/7000 has no append-only file/) as string })
 
     await shell('rm data/7000/nodes.conf\n./start.sh 7000\nkill -CONT "$(cat data/7003/redis.pid)"')
     await until('the replica has asked the empty node for a copy', async () => /asks for sync/.test(await shell('tail -n 12 log/redis-7000.log')))
@@ -118,6 +118,8 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     expect(await lab.shell('./start.sh 7003', env)).toMatchObject({ code: 1, stderr: expect.stringContaining('not finished its append-only file') as string })
     lab.edit('conf/redis-7003.conf', 'rdb-key-save-delay 1000000', '')
     await shell('rm data/7003/nodes.conf')
+    expect(await lab.shell('./start.sh 7003', env)).toMatchObject({ code: 1, stderr: expect.stringContaining('keys but no nodes.conf') as string })
+    await shell('mv data/7003 aside')
     await lab.follow('Start', env)
     expect(await application.countKeys()).toBe(1000)
   })
