@@ -187,6 +187,12 @@ export class ClientPort implements MemoryUser, ClosingClient {
     this.#parts.onDisconnected(reason)
   }
 
+  /** Client libraries connect again after a close, but may crash on an error that answers no command. So only the report has the reason. */
+  closeAsNodeDid(reason: string): void {
+    this.close()
+    this.#parts.onDisconnected(reason)
+  }
+
   *unfinishedRequests(): Generator<readonly Bytes[]> {
     yield* this.#session!.queued
     yield* this.#output.owedRequests

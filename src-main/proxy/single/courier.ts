@@ -22,6 +22,7 @@ export class Courier implements Sender {
   readonly visitor: Visitor
   greeting: Greeting
   replyBytes = 0
+  gaveUpAtMs = -Infinity
   blockedLink: NodeLink | undefined
   /** By the first reply since it connected or was reset: whether it has had to log in, and has not. */
   #lacksLogin: boolean | undefined
@@ -196,7 +197,7 @@ export class Courier implements Sender {
     if (this.port.isClosed || this.port.presence.hasSentAll) return
     const { greeting } = this
     const isLockedOut = await this.#pingAnew(node).then(() => false, (failure: unknown) => failure instanceof GreetingRefused && failure.reply.startsWith('-WRONGPASS'))
-    if (isLockedOut && greeting === this.greeting && !this.port.isClosed) this.port.disconnect('a node has closed its connection, and no longer accepts its login')
+    if (isLockedOut && greeting === this.greeting && !this.port.isClosed) this.port.closeAsNodeDid('a node has closed its connection, and no longer accepts its login')
   }
 
   #linkedNode(): NodeAddress {

@@ -13,6 +13,8 @@ import type { Attempt, Visitor } from '../report/recorder.ts'
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000
 export const MAY_HAVE_RUN = 'The command may or may not have run.'
+/** Commands that follow one which has waited in vain belong to the same outage. Each would otherwise hold up the connection for as long again. */
+const SAME_OUTAGE_MS = 5000
 const MOST_PAUSE_MS = 100
 /** So many redirects in a row are followed without a pause. */
 const QUICK_HOPS = 3
@@ -30,6 +32,8 @@ export interface Sender {
   readonly visitor: Visitor
   /** Of replies that nodes have given and the application has not got yet. */
   replyBytes: number
+  /** When a command last failed because no node served it in time. */
+  gaveUpAtMs: number
   /** Where a command waits that may block. */
   blockedLink: NodeLink | undefined
   linkTo(node: NodeAddress): NodeLink
@@ -103,7 +107,7 @@ export class Errand implements Attempt, Waiter {
       const reply = this.reply ?? this.hopelessReply()
       if (reply !== undefined) return reply
       if (!(await this.#isFromNode())) return this.outcome as Bytes
-      if ((retries > 0 && this.#waitedMs > PATIENCE_MS) || !(await this.#waitForRetry(retries))) return this.lastReply()
+      if ((retries > 0 && this.#givesUp()) || !(await this.#waitForRetry(retries))) return this.lastReply()
       this.#chooseNode()
       await this.attempt()
     }
@@ -115,6 +119,8 @@ export class Errand implements Attempt, Waiter {
     this.outcome = reply
     sender.replyBytes += reply.length
     sender.noteReply(reply)
+    // A command that has been blocked for a while was being served.
+    if (this.command.mayBlock && performance.now() - this.sentAtMs > SAME_OUTAGE_MS) this.#failedAtMs = undefined
     if (isError(reply)) this.#failedAtMs ??= performance.now()
     else sender.port.hasLogin = true
     sender.parts.recorder.hop(this, reply, performance.now())
@@ -159,6 +165,13 @@ export class Errand implements Attempt, Waiter {
 
   get #waitedMs(): number {
     return performance.now() - this.#failedAtMs!
+  }
+
+  #givesUp(): boolean {
+    const isSameOutage = this.#redirect === undefined && performance.now() - this.sender.gaveUpAtMs < SAME_OUTAGE_MS
+    if (this.#waitedMs <= PATIENCE_MS && !isSameOutage) return false
+    this.sender.gaveUpAtMs = performance.now()
+    return true
   }
 
   get #redirect(): Redirect | undefined {

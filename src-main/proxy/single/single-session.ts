@@ -153,6 +153,8 @@ export class SingleSession implements Session {
   /** @returns undefined if the command has nothing to do with a transaction */
   #runTransactional(command: CommandFacts): Promise<Bytes> | Bytes | undefined {
     const transaction = this.#transaction
+    // Only a node knows whether the user lacks the right, too.
+    if (!transaction.isOpen && (command.name === 'exec' || command.name === 'discard')) return this.#courier.probe(command.args)
     switch (command.name) {
       case 'multi': return transaction.begin()
       case 'exec': return transaction.run(command)
@@ -171,12 +173,20 @@ export class SingleSession implements Session {
     const refusal = refusalOf(args)
     if (refusal !== undefined) return this.#refuse(command, refusal)
     if (map.commands.accepts(args)) return this.#runIfLoggedIn(this.#noteBlocking(this.#courier.factsOf(name, args)))
-    // The first argument is most likely a key, and its node may be the only one that knows the command.
-    if (!this.#transaction.isOpen) return this.#courier.errand({ ...command, mayBlock: false }, map.ownerOf(keySlot(args[1] ?? ''))).finish()
+    if (!this.#transaction.isOpen) return this.#askUnknown(command)
     if (name === 'exec') this.#transaction.discard()
     this.#transaction.spoil()
     const reply = await this.#courier.queueOnly(args)
     return isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : notAvailable(command, 'in a transaction ')
+  }
+
+  /** The first argument is most likely a key, and its node may be the only one that knows the command. One without keys, such as a renamed FLUSHALL, would reach that node alone. */
+  async #askUnknown(command: CommandFacts): Promise<Bytes> {
+    const { map } = this.#courier.parts
+    const slot = keySlot(command.args[1] ?? '')
+    const keys = map.commands.has(command.args) ? '' : await this.#courier.probe(['COMMAND', 'GETKEYS', ...command.args], slot)
+    if (isError(keys) && keys.includes('has no key arguments')) return notAvailable(command)
+    return this.#courier.errand({ ...command, mayBlock: false }, map.ownerOf(slot)).finish()
   }
 
   #noteBlocking(command: CommandFacts): CommandFacts {

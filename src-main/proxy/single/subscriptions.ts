@@ -126,7 +126,7 @@ export class Subscriptions {
   /** A server closes the connection of a subscriber who has lost the right. */
   async #placeAgain(kind: Kind, name: Bytes): Promise<void> {
     const failure = await this.#place(kind, name)
-    if (typeof failure === 'string' && !PASSING.test(failure) && !this.#port.isClosed) this.#port.disconnect(`a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`)
+    if (typeof failure === 'string' && !PASSING.test(failure) && !this.#port.isClosed) this.#port.closeAsNodeDid(`a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`)
   }
 
   async #placePatiently(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
@@ -221,7 +221,7 @@ export class Subscriptions {
   async #disconnectIfAlive(node: NodeAddress): Promise<void> {
     const link = this.#port.links.open(node, this.#courier.greeting)
     const isAlive = await link.ask(['PING']).then(() => true, (failure: unknown) => failure instanceof GreetingRefused).finally(() => link.close())
-    if (isAlive && !this.#port.isClosed) this.#port.disconnect('a node has dropped its subscriptions, as it does when messages are read too slowly or rights change')
+    if (isAlive && !this.#port.isClosed) this.#port.closeAsNodeDid('a node has dropped its subscriptions, as it does when messages are read too slowly or rights change')
   }
 
   #takePush(reply: Bytes, link: NodeLink): boolean {

@@ -110,15 +110,14 @@ export class Transaction {
   }
 
   discard(): Bytes {
-    if (!this.isOpen) return errorReply('ERR DISCARD without MULTI')
     this.#queued = undefined
     this.#isSpoilt = false
     return this.unwatch()
   }
 
+  /** For a transaction that is open. */
   async run(exec: CommandFacts): Promise<Bytes> {
-    const queued = this.#queued
-    if (queued === undefined) return errorReply('ERR EXEC without MULTI')
+    const queued = this.#queued!
     const keys = [...this.#watches.flatMap(({ command }) => command.keys), ...queued.flatMap(({ keys }) => keys)]
     const slot = slotOfKeys(keys)
     const reply = this.#isSpoilt ? EXECABORT : slot === 'mixed' ? this.#refuseCrossSlot({ ...exec, keys }) : await this.#send({ ...exec, keys, slot, isRead: false }, queued)

@@ -51,8 +51,8 @@ describe.skipIf(process.platform !== 'linux' || isKindMissing('redis-7.4', 'the 
     process.stdout.write(`memory, ${mode}: ${JSON.stringify({ idleMb, grownMb, rounds, disconnected: queueing!.filter(({ isClosed }) => isClosed).length })}\n`)
     expect(grownMb).toBeLessThan(256)
     stalled![0]!.socket.resume()
-    await until('a stalled subscriber is told that it has missed messages', () => stalled![0]!.isClosed)
-    if (mode === 'single') expect(stalled![0]!.replies.at(-1)).toContain('a node has dropped its subscriptions')
+    await until('a stalled subscriber that has missed messages is disconnected', () => stalled![0]!.isClosed)
+    if (mode === 'single') await until('the shell has the reason', () => proxy.process.output().includes('a node has dropped its subscriptions'))
     if (mode === 'single') expect(proxy.process.output()).toMatch(/Disconnected 127.0.0.1:\d+: it held much memory while all clients together needed more than 256 MB/)
   })
 

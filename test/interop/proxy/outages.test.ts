@@ -226,3 +226,13 @@ describe.skipIf((['redis-7.2', 'redis-8.8'] as const).some((kind) => isKindMissi
     expect(await client.say('HGET a f', 'MULTI', 'HGETDEL a FIELDS 1 f', 'EXEC')).toEqual(['$1\r\nv', '+OK', '+QUEUED', '*1\r\n*1\r\n$1\r\nv'])
   })
 })
+
+it.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('a single endpoint waits once for a shard that stays down, and runs no renamed FLUSHALL on one node alone', async () => {
+  const cluster = await TribCluster.start('redis-7.4', { primaries: 3, extra: ['--cluster-require-full-coverage', 'no', '--rename-command', 'flushall', 'wipe'] })
+  onTestFinished(() => cluster.stop())
+  const client = clientAt((await proxyFor('single', [cluster.address(0)])).port)
+  expect(await client.say('SET b 1', 'WIPE', 'GET b')).toEqual(['+OK', expect.stringContaining('is not available'), '$1\r\n1'])
+  await cluster.nodes[2]!.crash()
+  const replies = await client.say(...[1, 2, 3, 4].flatMap(() => ['SET a 1', 'SET b 1']))
+  expect(replies.map((reply) => reply[0]).join('')).toBe('-+-+-+-+')
+})

@@ -100,7 +100,7 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await client.say('BLPOP {b}q 0.01', 'AUTH app new', 'GET a', 'MULTI', 'INCR b', 'EXEC')).toEqual(['*-1', '+OK', '$-1', '+OK', '+QUEUED', '*1\r\n:1'])
       await everywhere('ACL SETUSER app resetpass >newer')
       await everywhere('CLIENT KILL USER app')
-      expect(await client.read(2)).toEqual([expect.stringContaining('no longer accepts its login'), CLOSED])
+      expect(await client.read(1)).toEqual([CLOSED])
     })
 
     it('replaces a link that a node has closed while the login is valid', async () => {
@@ -113,7 +113,7 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
 
     it('refuses MULTI and UNSUBSCRIBE to a user without those rights', async () => {
       await everywhere('ACL SETUSER app on >pw ~* +@read')
-      expect((await clientAt(await start()).say('AUTH app pw', 'MULTI', 'GET a', 'UNSUBSCRIBE')).slice(1)).toEqual([refused('NOPERM'), '$-1', refused('NOPERM')])
+      expect((await clientAt(await start()).say('AUTH app pw', 'MULTI', 'GET a', 'EXEC', 'UNSUBSCRIBE')).slice(1)).toEqual([refused('NOPERM'), '$-1', refused('EXECABORT .*NOPERM'), refused('NOPERM')])
     })
 
     it('asks again for a password that was lifted for a while', async () => {
@@ -135,14 +135,16 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       const listener = clientAt(port)
       await listener.say('HELLO 3 AUTH app pw', 'SUBSCRIBE secret')
       await everywhere('ACL SETUSER app resetchannels')
-      expect(await listener.read(2)).toEqual([expect.stringMatching(/closed this connection: a node (has dropped|refused) its subscription/), CLOSED])
+      expect(await listener.read(1)).toEqual([CLOSED])
     })
 
     it('does not hide that a node has dropped a subscriber', async () => {
-      const listener = clientAt(await start())
+      const proxy = await proxyFor('single', [cluster.address(0)])
+      const listener = clientAt(proxy.port)
       await listener.ask('SUBSCRIBE news')
       await everywhere('CLIENT KILL TYPE pubsub')
-      expect(await listener.read(2)).toEqual([expect.stringContaining('a node has dropped its subscriptions'), CLOSED])
+      expect(await listener.read(1)).toEqual([CLOSED])
+      expect(JSON.stringify((await proxy.stop()).findings)).toContain('a node has dropped its subscriptions')
     })
 
     it('runs EVALSHA in a transaction with the right to EVALSHA, also at a node that lacks the script', async () => {
