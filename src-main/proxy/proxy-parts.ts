@@ -3,6 +3,7 @@ import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import type { Greeting } from './greeting.ts'
 import type { Recorder } from './report/recorder.ts'
 import type { KnownScripts } from './single/known-scripts.ts'
+import type { LaterWrites } from './single/later-writes.ts'
 import type { LongCursors } from './single/long-cursors.ts'
 import type { SlotMap } from './slot-map.ts'
 
@@ -13,6 +14,7 @@ export interface ProxyParts {
   readonly recorder: Recorder
   readonly scripts: KnownScripts
   readonly cursors: LongCursors
+  readonly laterWrites: LaterWrites
   /** A pipeline keeps its order only for each key. */
   readonly hasParallelPipelines: boolean
   /** What every connection begins with. It has the proxy's login if that is lent. */

@@ -21,11 +21,13 @@ import { ReplyEditor } from './recording/reply-editor.ts'
 import { errorReply } from './replies.ts'
 import { Recorder, type RecorderOptions, type Visitor } from './report/recorder.ts'
 import { KnownScripts } from './single/known-scripts.ts'
+import { LaterWrites } from './single/later-writes.ts'
 import { LongCursors } from './single/long-cursors.ts'
 import { SingleSession } from './single/single-session.ts'
 import { type ClusterAccess, SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
+const CHECK_DELAYS_EVERY_MS = 40
 
 export interface ProxyOptions extends ClusterAccess, RecorderOptions, MemoryLimits {
   readonly place: ListenPlace
@@ -48,6 +50,7 @@ export class ClusterProxy {
   readonly #closing: ClosingClients
   readonly #clients = new Set<ClientPort>()
   readonly #timer: NodeJS.Timeout
+  readonly #delayTimer: NodeJS.Timeout | undefined
   readonly #unlisten: (() => void) | undefined
   #listener: Listener | undefined
   #nodePorts: NodePorts | undefined
@@ -63,8 +66,9 @@ export class ClusterProxy {
     this.#budget = new MemoryBudget(options)
     this.#closing = new ClosingClients(map)
     const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined, login.kind === 'own' && path.speaksTls)
-    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
+    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), laterWrites: new LaterWrites(this.#budget.writtenKeyBytes), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
+    if (options.mode === 'single') this.#delayTimer = setInterval(() => this.#checkDelays(), CHECK_DELAYS_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
     this.#unlisten = path.guard?.onTurnedOn(() => this.#dropClients())
     map.onFailover = (from, to) => this.recorder.outages.noteFailover(from, to, performance.now())
@@ -96,6 +100,7 @@ export class ClusterProxy {
   /** Closes all connections. The network path stays open: it belongs to the caller. */
   close(): void {
     clearInterval(this.#timer)
+    clearInterval(this.#delayTimer)
     this.#time.close()
     this.#unlisten?.()
     this.#listener?.close()
@@ -123,7 +128,7 @@ export class ClusterProxy {
       this.recorder.disconnected(visitor, reason)
       onDisconnected?.(client, reason)
     }
-    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, time: this.#time, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onDropped: () => this.recorder.dropped(visitor), onFinished: () => this.#clients.delete(port) })
+    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, time: this.#time, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onGone: () => (visitor.hasGivenUp = true), onDropped: () => this.recorder.dropped(visitor), onFinished: () => this.#clients.delete(port) })
     this.#clients.add(port)
     port.socket.on('close', () => this.recorder.closed(visitor, performance.now()))
     const session = this.#sessionFor(port, visitor, node, host)
@@ -135,6 +140,12 @@ export class ClusterProxy {
     const { path, map } = this.#parts
     const editor = new ReplyEditor({ map, ports: this.#nodePorts!, port, host, isTls: this.#options.place.tls !== undefined, isClusterTls: path.speaksTls })
     return new RecordingSession(this.#parts, port, visitor, node === undefined ? map.entrances : [node], editor)
+  }
+
+  #checkDelays(): void {
+    let isAnyDelayed = false
+    for (const port of this.#clients) if (port.checkDelay()) isAnyDelayed = true
+    this.#parts.laterWrites.watch(isAnyDelayed)
   }
 
   #dropClients(): void {

@@ -14,9 +14,11 @@ export class ClientInput {
   waiting: readonly Bytes[] | undefined
   /** Received after that one. */
   aheadBytes = 0
+  /** When the last bytes of the waiting request were read. */
+  arrivedAtMs = 0
   #decoder = newDecoder()
   /** What came while a request waited. The decoder would copy all that it holds with each further chunk. */
-  #chunks = new Fifo<Buffer>()
+  #chunks = new Fifo<{ readonly bytes: Buffer; readonly arrivedAtMs: number }>()
   #chunkBytes = 0
   #waitingBytes = 0
 
@@ -30,9 +32,12 @@ export class ClientInput {
 
   /** @param work takes requests. The chunk is lent only for as long as it runs. */
   receive(chunk: Buffer, work: () => void): void {
-    if (this.waiting === undefined && this.#chunks.size === 0) this.#decoder.push(chunk, true)
-    else {
-      this.#chunks.push(Buffer.from(chunk))
+    const arrivedAtMs = performance.now()
+    if (this.waiting === undefined && this.#chunks.size === 0) {
+      this.arrivedAtMs = arrivedAtMs
+      this.#decoder.push(chunk, true)
+    } else {
+      this.#chunks.push({ bytes: Buffer.from(chunk), arrivedAtMs })
       this.#chunkBytes += chunk.length
     }
     this.aheadBytes += chunk.length
@@ -45,8 +50,10 @@ export class ClientInput {
     if (this.waiting !== undefined) return this.waiting
     let args = this.#decoder.next()
     for (; args === undefined && this.#chunks.size > 0; args = this.#decoder.next()) {
-      this.#chunkBytes -= this.#chunks.first!.length
-      this.#decoder.push(this.#chunks.shift()!)
+      const { bytes, arrivedAtMs } = this.#chunks.shift()!
+      this.#chunkBytes -= bytes.length
+      this.arrivedAtMs = arrivedAtMs
+      this.#decoder.push(bytes)
     }
     if (args === undefined) return undefined
     this.aheadBytes = this.#decoder.pendingBytes + this.#chunkBytes
@@ -74,7 +81,7 @@ export class ClientInput {
     const rest = this.#decoder.takeRest()
     const copy = newDecoder()
     this.#decoder.push(rest)
-    copy.push(Buffer.concat([rest, ...this.#chunks]))
+    copy.push(Buffer.concat([rest, ...[...this.#chunks].map(({ bytes }) => bytes)]))
     try {
       for (let args = copy.next(); args !== undefined; args = copy.next()) yield args
     } catch (error) {

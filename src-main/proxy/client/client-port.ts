@@ -34,6 +34,8 @@ export interface PortParts {
   readonly budget: MemoryBudget
   readonly closing: ClosingClients
   onDisconnected(reason: string): void
+  /** Nothing more is sent for it. */
+  onGone(): void
   /** Commands of a client that has closed were not sent. */
   onDropped(): void
   /** Its session and its socket are both closed. */
@@ -62,6 +64,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
   #isStalled = false
   /** Its last command was forbidden, or failed before any login. Others need not wait for what it may not do. */
   #wasRefused = false
+  #isDelayed = false
   #ticket: Ticket | undefined
   #stallTimer: NodeJS.Timeout | undefined
 
@@ -93,6 +96,18 @@ export class ClientPort implements MemoryUser, ClosingClient {
   /** Whether requests wait that the session has not taken. */
   get hasBacklog(): boolean {
     return this.#input.waiting !== undefined
+  }
+
+  /** When the request that is being offered was read. */
+  get arrivedAtMs(): number {
+    return this.#input.arrivedAtMs
+  }
+
+  /** Whether it has waited for a node, and has not caught up since. A client that is only blocked has nothing that could run late. */
+  checkDelay(): boolean {
+    const mayRunLate = this.hasBacklog || (!this.isIdle && this.#session?.isBlocked === false)
+    const isBehind = this.hasBacklog && performance.now() - this.arrivedAtMs > STALL_MS
+    return (this.#isDelayed = mayRunLate && (this.presence.isWaiting || (this.#isDelayed && isBehind)))
   }
 
   get isClosed(): boolean {
@@ -229,6 +244,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
 
   #onGone(): void {
     const isDropping = this.hasBacklog
+    this.#parts.onGone()
     if (isDropping || (this.links.isConnecting && !this.isIdle)) this.#parts.onDropped()
     this.#input.clear()
     // Nobody reads replies after a reset. Closing resets the links too, so that the system does not resend what a node has not received.

@@ -35,6 +35,8 @@ export function sizeBytesOf(args: readonly Bytes[]): number {
 export class MemoryBudget {
   /** The part of the total that is set aside for scripts, in bytes of their text. */
   readonly scriptBytes: number
+  /** And for the keys that are written while a client waits. */
+  readonly writtenKeyBytes: number
   readonly #totalMb: number
   readonly #clientMb: number
   readonly #costs = new Map<MemoryUser, { costBytes: number; largeSinceMs: number | undefined }>()
@@ -45,7 +47,8 @@ export class MemoryBudget {
     this.#onPressure = onMemoryPressure
     this.#totalMb = maxMemoryMb
     this.#clientMb = maxClientMemoryMb
-    this.#usedBytes = this.scriptBytes = (maxMemoryMb * MB) / 16
+    this.scriptBytes = this.writtenKeyBytes = (maxMemoryMb * MB) / 16
+    this.#usedBytes = this.scriptBytes + this.writtenKeyBytes
   }
 
   /** How much a client may send ahead while there is room. A close shows only behind all that was sent before it. */

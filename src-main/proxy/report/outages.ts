@@ -6,6 +6,8 @@ import type { ProxyOutage } from './report-data.ts'
 const BEFORE_MS = 3000
 /** And they need some time to find the new primary. */
 const AFTER_MS = 5000
+/** A node that leaves commands unanswered for so long hangs, even if it accepts connections. */
+const HUNG_MS = 2000
 const MOST_KEPT = 20
 
 interface Outage {
@@ -32,6 +34,8 @@ export class Outages {
 
   /** A command that was sent at this time has got no reply until now. */
   noteSilence(node: NodeAddress, sentAtMs: number, nowMs: number): void {
+    const past = this.#ended.findLast((each) => each.node === node && each.successor === undefined && sentAtMs < each.untilMs!)
+    if (past !== undefined) return void (past.sinceMs = Math.min(past.sinceMs, sentAtMs))
     this.#forgetOldSilence(node, sentAtMs)
     const outage = this.#outageOf(node, sentAtMs)
     if (outage !== undefined) outage.silentAtMs = nowMs
@@ -50,7 +54,7 @@ export class Outages {
 
   noteReply(node: NodeAddress, nowMs: number): void {
     const outage = this.#open.size === 0 ? undefined : this.#open.get(node)
-    if (outage?.isDown === true) this.#end(outage, nowMs)
+    if (outage !== undefined && (outage.isDown || outage.silentAtMs - outage.sinceMs >= HUNG_MS)) this.#end(outage, outage.isDown ? nowMs : Math.min(nowMs, outage.silentAtMs + HUNG_MS))
     else if (outage !== undefined) this.#open.delete(node)
   }
 

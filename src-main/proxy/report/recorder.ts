@@ -30,6 +30,8 @@ export interface Visitor {
   library: LibraryTally
   readonly openedAtMs: number
   isClosedByProxy: boolean
+  /** It has closed while it waited for a reply. */
+  hasGivenUp: boolean
 }
 
 /** A command that was sent to a node. */
@@ -70,7 +72,7 @@ export class Recorder {
     const library = this.#library('')
     library.counts.connections++
     this.#openConnections++
-    return { library, openedAtMs: nowMs, isClosedByProxy: false }
+    return { library, openedAtMs: nowMs, isClosedByProxy: false, hasGivenUp: false }
   }
 
   closed({ library, openedAtMs, isClosedByProxy }: Visitor, nowMs: number): void {
@@ -106,8 +108,8 @@ export class Recorder {
     const { command, visitor } = attempt
     const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
     if (earlier === undefined) this.#countCommand(command, visitor.library)
+    if (typeof outcome !== 'string' || visitor.hasGivenUp) this.outages.noteSilence(attempt.node, command.mayBlock ? nowMs : attempt.sentAtMs, nowMs)
     if (typeof outcome === 'string') this.outages.noteReply(attempt.node, nowMs)
-    else this.outages.noteSilence(attempt.node, command.mayBlock ? nowMs : attempt.sentAtMs, nowMs)
     const isPlain = typeof outcome === 'string' && !isError(outcome)
     if (isPlain && command.isRead && command.hasKeys && this.#map.isReplica(attempt.node)) visitor.library.counts.replicaReads++
     if (isPlain && this.#options.onTrace === undefined) return

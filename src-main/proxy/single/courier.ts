@@ -23,6 +23,7 @@ export class Courier implements Sender {
   greeting: Greeting
   replyBytes = 0
   gaveUpAtMs = -Infinity
+  arrivedAtMs = 0
   blockedLink: NodeLink | undefined
   /** By the first reply since it connected or was reset: whether it has had to log in, and has not. */
   #lacksLogin: boolean | undefined

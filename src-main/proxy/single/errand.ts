@@ -9,6 +9,7 @@ import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink, type Waiter }
 import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, messageOf } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
+import { OVERTAKEN_BY_OTHER } from './later-writes.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000
@@ -34,6 +35,8 @@ export interface Sender {
   replyBytes: number
   /** When a command last failed because no node served it in time. */
   gaveUpAtMs: number
+  /** When the command that it runs now had reached the proxy. */
+  readonly arrivedAtMs: number
   /** Where a command waits that may block. */
   blockedLink: NodeLink | undefined
   linkTo(node: NodeAddress): NodeLink
@@ -56,6 +59,7 @@ export class Errand implements Attempt, Waiter {
   /** Sent ahead of each attempt. Their replies don't count. */
   preparations: readonly (readonly Bytes[])[] = NONE
   protected readonly sender: Sender
+  readonly #arrivedAtMs: number
   /** When its first attempt failed. In a pipeline, that may be long before its turn comes. */
   #failedAtMs: number | undefined
   /** Without the right to ASKING, two nodes would redirect to each other until the slot has moved. */
@@ -67,6 +71,7 @@ export class Errand implements Attempt, Waiter {
     this.command = command
     this.visitor = sender.visitor
     this.sender = sender
+    this.#arrivedAtMs = sender.arrivedAtMs
     this.node = node ?? this.#likeliestNode()
   }
 
@@ -108,6 +113,7 @@ export class Errand implements Attempt, Waiter {
       if (reply !== undefined) return reply
       if (!(await this.#isFromNode())) return this.outcome as Bytes
       if ((retries > 0 && this.#givesUp()) || !(await this.#waitForRetry(retries))) return this.lastReply()
+      if (this.commands.some((command) => this.sender.parts.laterWrites.isOvertaken(command, this.#arrivedAtMs))) return OVERTAKEN_BY_OTHER
       this.#chooseNode()
       await this.attempt()
     }
@@ -122,7 +128,7 @@ export class Errand implements Attempt, Waiter {
     // A command that has been blocked for a while was being served.
     if (this.command.mayBlock && performance.now() - this.sentAtMs > SAME_OUTAGE_MS) this.#failedAtMs = undefined
     if (isError(reply)) this.#failedAtMs ??= performance.now()
-    else sender.port.hasLogin = true
+    else this.#noteSuccess()
     sender.parts.recorder.hop(this, reply, performance.now())
     this.#onOutcome!(this)
   }
@@ -159,12 +165,22 @@ export class Errand implements Attempt, Waiter {
     return this.#redirect === undefined ? outcome : errorReply(`TRYAGAIN The nodes keep redirecting this command: ${messageOf(outcome)}`)
   }
 
+  /** What it runs. */
+  protected get commands(): readonly CommandFacts[] {
+    return [this.command]
+  }
+
   protected write(link: NodeLink): void {
     link.send(this.command.args, this)
   }
 
   get #waitedMs(): number {
     return performance.now() - this.#failedAtMs!
+  }
+
+  #noteSuccess(): void {
+    this.sender.port.hasLogin = true
+    this.sender.parts.laterWrites.note(this.command, this.#arrivedAtMs)
   }
 
   #givesUp(): boolean {

@@ -11,6 +11,7 @@ import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
 import { MAY_HAVE_RUN } from './errand.ts'
 import { isNotAvailable, notAvailable, runKeyless } from './keyless-commands.ts'
+import { OVERTAKEN_BY_OTHER } from './later-writes.ts'
 import { Pipeline } from './pipeline.ts'
 import { canBeSplit, runSplit } from './split-commands.ts'
 import { type Kind, Subscriptions } from './subscriptions.ts'
@@ -66,7 +67,9 @@ export class SingleSession implements Session {
   take(name: string, args: readonly Bytes[]): boolean {
     if (this.#isBusy) return false
     const command = this.#courier.factsOf(name, args)
-    const refusal = this.#courier.parts.refusalOf(args)
+    const { refusalOf, laterWrites } = this.#courier.parts
+    this.#courier.arrivedAtMs = this.#port.arrivedAtMs
+    const refusal = refusalOf(args) ?? (laterWrites.isOvertaken(command, this.#port.arrivedAtMs) ? OVERTAKEN_BY_OTHER : undefined)
     const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening && !this.#courier.lacksLogin
     if (isPlain && typeof command.slot === 'number') return this.#pipeline.send(command, command.slot)
     if (!this.#port.isIdle) return false

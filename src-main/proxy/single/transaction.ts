@@ -19,7 +19,11 @@ const QUEUED_WITHOUT_KEYS: ReadonlySet<string> = new Set(['ping', 'echo', 'time'
 
 /** MULTI, the queued commands and EXEC as one errand. */
 class TransactionErrand extends Errand {
-  queued: readonly (readonly Bytes[])[] = []
+  queued: readonly CommandFacts[] = []
+
+  protected override get commands(): readonly CommandFacts[] {
+    return this.queued
+  }
 
   /** The commands follow only once the node has accepted MULTI. Otherwise each would run by itself. */
   protected override write(link: NodeLink): void {
@@ -33,7 +37,7 @@ class TransactionErrand extends Errand {
       return this.onLost(new LinkClosed(this.node), false)
     }
     let refusal: Bytes | undefined
-    for (const args of this.queued) link.send(args, { onReply: (reply) => void (refusal ??= isError(reply) ? reply : undefined), onLost: () => undefined })
+    for (const { args } of this.queued) link.send(args, { onReply: (reply) => void (refusal ??= isError(reply) ? reply : undefined), onLost: () => undefined })
     link.send(['EXEC'], { onReply: (reply) => this.onReply(refusal === undefined ? reply : whyAborted(refusal)), onLost: (failure, wasSent) => this.onLost(failure, wasSent) })
   }
 }
@@ -139,7 +143,7 @@ export class Transaction {
     const { parts, greeting } = this.#courier
     const [watch] = this.#watches
     const errand = new TransactionErrand(command, this.#courier, watch?.node)
-    errand.queued = queued.map(({ args }) => args)
+    errand.queued = queued
     // A NOSCRIPT in the middle of a transaction could not be made up for.
     errand.preparations = [...new Set(queued.flatMap(({ name, args }) => parts.scripts.spelledOut(name, args)?.[1] ?? []))].map((body) => ['SCRIPT', 'LOAD', body])
     if (watch === undefined) return errand.finish()

@@ -72,6 +72,35 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     expect((await proxy.stop()).outages[0]!.sinceMs).toBeGreaterThan(crashedAtMs - 500)
   })
 
+  it('a single endpoint lets no write that has waited undo a later one, although its client is still connected', async () => {
+    const cluster = await startCluster(1)
+    const { port } = await proxyFor('single', [cluster.address(0)])
+    const [held, other] = [clientAt(port), clientAt(port)]
+    await cluster.nodes[2]!.crash()
+    held.write('GET a', 'SET b old', 'MULTI', 'SET {b}2 old', 'EXEC', 'INCR {b}n', 'SET {b}own 1')
+    await delay(500)
+    expect(await other.say('SET b new', 'SET {b}2 new', 'INCR {b}n', 'SET {b}3 first')).toEqual(['+OK', '+OK', ':1', '+OK'])
+    held.write('SET {b}3 second')
+    expect((await held.read(8)).map((reply) => reply.split(' ')[0])).toEqual(['$-1', '-TRYAGAIN', '+OK', '-TRYAGAIN', '-EXECABORT', ':2', '+OK', '+OK'])
+    expect(await cluster.nodes[0]!.call('mget', 'b', '{b}2', '{b}3')).toEqual(['new', 'new', 'second'])
+  })
+
+  it('the report names a primary that has hung and come back', async () => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, extra: ['--cluster-node-timeout', '60000'] })
+    onTestFinished(() => cluster.stop())
+    const proxy = await proxyFor('single', [cluster.address(0)])
+    const { child } = cluster.nodes[2]!.process
+    child.kill('SIGSTOP')
+    for (let count = 0; count < 6; count++) {
+      const client = clientAt(proxy.port)
+      await client.ask('GET a', 500)
+      client.close()
+    }
+    child.kill('SIGCONT')
+    await clientAt(proxy.port).ask('GET a')
+    expect((await proxy.stop()).outages).toMatchObject([{ node: { port: cluster.nodes[2]!.port }, isOver: true }])
+  })
+
   it('a single endpoint whose own password has expired says so, and still finds the successor', async () => {
     const cluster = await startCluster(1)
     const setUser = (...rules: string[]): Promise<unknown> => Promise.all(cluster.nodes.map((node) => node.call('acl', 'setuser', 'proxy', ...rules)))
@@ -219,7 +248,8 @@ describe.skipIf((['redis-7.2', 'redis-8.8'] as const).some((kind) => isKindMissi
     }
     await upgrade(cluster.nodes[2]!)
     await upgrade(cluster.nodes[1]!)
-    expect(await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'EXEC', 'HGET a f')).toEqual(['+OK', expect.stringMatching(/^-ERR/), expect.stringMatching(/^-EXECABORT/), '$1\r\nv'])
+    // The proxy may have its table of commands from any node by now.
+    expect(await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'DISCARD', 'HGET a f')).toEqual(['+OK', expect.stringMatching(/^(-ERR|\+QUEUED)/), '+OK', '$1\r\nv'])
     expect(await client.ask('HTTL a FIELDS 1 f')).toBe('*1\r\n:-1')
     await upgrade(cluster.nodes[0]!)
     await until('the command is queued', async () => (await client.say('MULTI', 'HGETDEL a FIELDS 1 f', 'DISCARD'))[1] === '+QUEUED')
