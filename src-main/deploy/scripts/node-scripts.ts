@@ -65,9 +65,13 @@ fail_over_to() {
 /** Each failover moves a primary to another machine, until one machine may have most of them. */
 export function failBackScript(primaries: readonly string[]): DeployFile {
   return clusterScript('fail-back.sh', 'Makes the first primary of each shard its primary again, so that the primaries are spread over the machines.', `${FAIL_OVER}
+version_of() { ask "$1" info server | grep -E '^(redis|valkey)_version:'; }
 fail_back() {
   is_replica "$1" || return 0
   self=$(field "$1" master_host info replication):$(field "$1" master_port info replication)
+  own=$(version_of "$1") && other=$(version_of "$self") || return 1
+  # An older server may not read a newer one's snapshot, and empties itself before it finds that out.
+  [ "$own" = "$other" ] || { echo "$1 stays a replica until $self has the same version."; return 0; }
   is_ready "$1" && fail_over_to "$1"
 }
 

@@ -1,8 +1,9 @@
-import { join } from 'node:path'
+import { realpathSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
 import { isMissing, slotscope } from '../../support/program.ts'
-import { isKindMissing } from '../../support/server-kinds.ts'
+import { isKindMissing, serverProgram } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { Application } from './application.ts'
 import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
@@ -145,5 +146,25 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     })
     expect(expectSuccess(await machines[2]!.shell(`${lab.steps('Connect')[0]!.trim()} get key:1`))).toBe('key:1\n')
     lab.expectNoPasswordInArguments()
+  })
+
+  it.runIf(IS_THOROUGH)('as units on three machines puts no upgraded primary over an older replica', SLOW, async () => {
+    const lab = new ExportLab('redis-7.4')
+    onTestFinished(() => lab.close())
+    expectSuccess(await slotscope(['export', 'systemd', '--out', lab.folder, '--announce', HOSTS.join()]))
+    const [makeSecrets, start, create] = lab.steps('Start')
+    expectSuccess(await lab.shell(makeSecrets!, { REDIS_PASSWORD: PASSWORD }))
+    const machines = paperMachines(lab, HOSTS)
+    for (const machine of machines) expectSuccess(await machine.shell(start!))
+    expectSuccess(await machines[0]!.shell(create!))
+    const application = new Application(lab, 'host', () => `${HOSTS[0]}:7000`)
+    await application.fill()
+    // Only nodes that start from now on get it.
+    lab.addProgram('redis-server', `#!/bin/sh\nexec '${realpathSync(dirname(serverProgram('redis-8.8')))}/redis-8.8-server' "$@"\n`)
+    const primaryHosts = async (): Promise<string[]> => expectSuccess(await machines[0]!.shell('sudo /etc/redis-cluster/cli.sh cluster nodes')).split('\n').filter((line) => line.includes('master')).map((line) => line.split(/[ :]/)[1]!).sort()
+    expectSuccess(await machines[0]!.shell(lab.steps('Restart')[0]!))
+    expect(await primaryHosts()).not.toContain(HOSTS[0])
+    for (const machine of machines.slice(1)) expectSuccess(await machine.shell(lab.steps('Restart')[0]!))
+    expect([await primaryHosts(), await application.countKeys()]).toEqual([HOSTS, 1000])
   })
 })
