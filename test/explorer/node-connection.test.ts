@@ -174,7 +174,7 @@ describe('a read-only connection', () => {
     connection.startStream(['SUBSCRIBE', 'news'], (value) => streamed.push(value))
     connection.sendToStream(['SET', 'k', 'v'])
     expect(streamed).toEqual([refused, { type: 'simple', text: 'OK' }, refused])
-    expect(nodes.heard).toEqual(['1 COMMAND', '1 GET k', '1 SUBSCRIBE news'])
+    expect(nodes.heard).toEqual(['1 COMMAND COUNT', '1 COMMAND', '1 GET k', '1 SUBSCRIBE news'])
   })
 
   it('takes the place of one that could write: that one ends with what it was doing', async () => {
