@@ -74,6 +74,7 @@ it('lists the steps of an export that has lost its checksums', () => {
 })
 
 it('finds a volume claim without a size', () => {
+  expect(found(edited(exported('kubernetes'), 'redis-cluster.yaml', 'storage: 10Gi', 'storage: 10'))).not.toEqual([])
   expect(found(edited(exported('kubernetes'), 'redis-cluster.yaml', 'storage: 10Gi', 'size: 10Gi'))).toContain('refused-manifest redis-cluster-shard-0 volumeClaimTemplates: resources.requests.storage')
 })
 

@@ -22,6 +22,10 @@ describe('a primary with a replica and three sentinels', () => {
     expect(reviewOf(good).nodes.map(({ role }) => role)).toEqual(['primary', 'replica', 'sentinel', 'sentinel', 'sentinel'])
   })
 
+  it('needs certificates for TLS toward the primary, also without a TLS port', () => {
+    expect(found(edited(good, 'compose.yaml', 'main 6379', 'main 6379 --tls-replication yes'))).toContain('tls-incomplete copy tls-cert-file')
+  })
+
   it.each<[string, string, string, string[]]>([
     ['sentinel.conf', 'sentinel resolve-hostnames yes\n', '', [`sentinel-hostname ${SENTINELS} main`]],
     ['sentinel.conf', 'shop pw', `shop pw\nsentinel myid ${'a'.repeat(40)}`, [`same-sentinel-id ${SENTINELS}`]],
@@ -46,9 +50,12 @@ describe('a primary with a replica and three sentinels', () => {
     ['compose.yaml', 'command: --replicaof', 'mem_limit: 2g, command: --maxmemory 1gb --replicaof', []],
     ['compose.yaml', 'command: --replicaof', 'restart: allways, command: --replicaof', ['unread-part copy restart: allways']],
     ['compose.yaml', 'command: --replicaof', 'healthcheck: { interval: 10, timeout: 1m30s }, command: --replicaof', ['unread-part copy healthcheck.interval: 10']],
-    ['compose.yaml', 'main 6379', 'main 6379 --rename-command FLUSHAL x', ['unread-part copy rename-command FLUSHAL']],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command FLUSHAL x', ['unread-part copy rename-command FLUSHAL', 'unread-part copy rename-command flushal']],
     ['compose.yaml', 'main 6379', 'main 6379 --rename-command KEYS x --rename-command KEYS y', ['unread-part copy rename-command KEYS']],
-    ['compose.yaml', 'main 6379', 'main 6379 --rename-command FLUSHALL x --user app on +@read -keys +config|get', []],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command KEYS x --user app on +@read -keys +config|get', []],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command DEL ""', ['unread-part copy rename-command del']],
+    ['compose.yaml', 'command: --requirepass', 'command: --rename-command FLUSHALL "" --requirepass', []],
+    ['compose.yaml', 'main 6379', 'main 6379 --repl-timeout 10', ['unread-part copy repl-timeout']],
     ['compose.yaml', 'main 6379', 'main 6379 --user app on +@reed', ['refused-setting copy --user: there is no category @reed']],
     ['compose.yaml', 'main 6379', 'main 6379 --user app on +gett', ['unknown-setting copy user']],
     ['compose.yaml', 'main 6379', 'main 6379 --unixsocket /var/run/redis/r.sock', ['missing-file copy /var/run/redis/']],

@@ -8,6 +8,8 @@ import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, machineOf, serverAt } from './reach.ts'
 
+const NOT_REPLICATED = / (acl|bgrewriteaof|bgsave|client|config|debug|keys|module|monitor|save|shutdown)$/
+
 type Roles = Map<Server, ReviewedNode['role']>
 
 /** One `sentinel monitor` line. */
@@ -57,7 +59,17 @@ function checkReplica(deployment: Deployment, replica: Server): Server | undefin
   if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
   if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
   if (isOlder(replica.version, primary?.version)) deployment.findings.add('older-replica', [replica.name])
+  if (primary?.isWhole === true && replica.isWhole) for (const name of mismatchesOf(primary, replica)) deployment.findings.add('unread-part', [replica.name], name)
   return primary
+}
+
+/** Settings that are valid for each, but may keep the replica from following. */
+function mismatchesOf(primary: Server, replica: Server): string[] {
+  const renamed = [...new Set([...primary.directives.keys(), ...replica.directives.keys()])].filter((name) => name.startsWith('rename-command '))
+  const pingSeconds = Number(valueOf(primary, 'repl-ping-replica-period') ?? 10)
+  // A command that the primary has removed is never sent.
+  const differs = (name: string): boolean => primary.directives.get(name)?.[1] !== '' && primary.directives.get(name)?.[1] !== replica.directives.get(name)?.[1]
+  return [...renamed.filter((name) => differs(name) && !NOT_REPLICATED.test(name)), ...(Number(valueOf(replica, 'repl-timeout') ?? 60) <= pingSeconds ? ['repl-timeout'] : [])]
 }
 
 function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {

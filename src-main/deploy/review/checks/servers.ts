@@ -127,7 +127,7 @@ function checkSharedFiles({ servers, findings }: Deployment, key: 'stateFile' | 
 }
 
 function checkTls({ findings }: Deployment, server: Server): void {
-  if (!Number(valueOf(server, 'tls-port'))) return
+  if (!Number(valueOf(server, 'tls-port')) && !isOn(server, 'tls-cluster') && !isOn(server, 'tls-replication')) return
   const checksPeers = valueOf(server, 'tls-auth-clients') !== 'no' || isOn(server, 'tls-cluster') || isOn(server, 'tls-replication')
   const needed = ['tls-cert-file', 'tls-key-file', ...(checksPeers && !server.directives.has('tls-ca-cert-dir') ? ['tls-ca-cert-file'] : [])].filter((name) => valueOf(server, name) === undefined)
   // Without a plain port, nodes can only reach each other by TLS.
