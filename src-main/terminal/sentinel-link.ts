@@ -75,6 +75,11 @@ export class SentinelLink implements TerminalLink {
     return this.inner.send(args, onRedirect)
   }
 
+  /** @throws ConnectFailure if no sentinel answers */
+  staysPrimary(address: NodeAddress): Promise<boolean> {
+    return this.finder.staysPrimary(address)
+  }
+
   /** Sets who is called when a failover has moved the primary. The link leads there from the next command on. */
   onMoved(listener: (to: NodeAddress) => void): void {
     this.movedListener = listener

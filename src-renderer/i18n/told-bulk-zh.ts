@@ -38,6 +38,7 @@ const COLUMNS: Readonly<Record<string, string>> = {
 const OTHER_DATA: readonly (readonly [string, string])[] = [
   ['does not belong to the cluster', '不属于确认任务时的那个集群。'],
   ['was connected anew, and without INFO', '已重新连接，而没有 INFO 就无法检查它是否仍保存着确认任务时的数据。'],
+  ['is the single endpoint of a proxy', '是代理的单一入口，任务无法经由它检查每个节点。请直接连接集群。'],
   ['is not the server that the job', '不是确认任务时的那台服务器，或者已经重启。'],
   ['has a copy of the data that the job', '有确认任务时那份数据的副本，但哨兵和原主节点都没有表明它已接替主节点。'],
 ]

@@ -7,6 +7,7 @@ import { ConnectFailure, unlessLost } from '../connect-failure.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import type { NodeConnection } from '../node-connection.ts'
 import { historyIdsIn, replicationFactsIn } from '../replication/replication-info.ts'
+import { SINGLE_ENDPOINT_FIELD } from '../replication/server-report.ts'
 import { isSameCluster, membershipOf, membershipOfLines } from '../same-cluster.ts'
 import type { Topology } from '../topology.ts'
 
@@ -26,6 +27,7 @@ interface Server {
   /** Its replication id, and the one before its last promotion. */
   readonly historyIds: readonly string[]
   readonly isReplica: boolean
+  readonly isSingleEndpoint: boolean
 }
 
 /** In larger clusters, each node's list of all nodes is long, so a known owner of slots only gives its id. */
@@ -109,7 +111,8 @@ export class DataIdentity {
     if (isNew || this.#holder === undefined) this.#holder = server
   }
 
-  async #doubtAbout({ connection: { address }, runId, historyIds, isReplica }: Server): Promise<string | undefined> {
+  async #doubtAbout({ connection: { address }, runId, historyIds, isReplica, isSingleEndpoint }: Server): Promise<string | undefined> {
+    if (isSingleEndpoint) return 'is the single endpoint of a proxy, through which a job can’t check each node. Connect to the cluster itself'
     const holder = this.#holder
     if (holder === undefined && this.#home !== undefined && sameAddress(address, this.#home)) return undefined
     if (runId === undefined || (holder !== undefined && holder.runId === undefined)) {
@@ -136,7 +139,7 @@ export class DataIdentity {
 async function serverAt(connection: NodeConnection): Promise<Server> {
   const replies = await connection.pipeline([['INFO', 'server'], ['INFO', 'replication']])
   const info = parseInfoFields(replies.map((reply) => textOf(reply, connection.address)).join('\r\n'))
-  return { connection, runId: info.get('run_id') || undefined, historyIds: historyIdsIn(info), isReplica: replicationFactsIn(info)?.link !== undefined }
+  return { connection, runId: info.get('run_id') || undefined, historyIds: historyIdsIn(info), isReplica: replicationFactsIn(info)?.link !== undefined, isSingleEndpoint: info.has(SINGLE_ENDPOINT_FIELD) }
 }
 
 /** @returns nothing for a refusal @throws ConnectFailure if the server may answer later */

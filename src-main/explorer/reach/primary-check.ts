@@ -4,6 +4,7 @@ import { formatAddress } from '../address.ts'
 import { parseInfoFields } from '../cluster-nodes-text.ts'
 import { unlessLost } from '../connect-failure.ts'
 import type { NodeConnection } from '../node-connection.ts'
+import { PROMOTION_SHOWS_WITHIN_MS } from '../sentinel/primary-finder.ts'
 import type { Reach } from './reach.ts'
 import type { NodeLabel } from './reach-data.ts'
 import { hasPromotedReplica, isWatched, replicaCountAt } from './sentinel-signs.ts'
@@ -21,9 +22,6 @@ export interface Doubt {
   readonly node: NodeLabel
   readonly why: 'replaced' | 'unconfirmed'
 }
-
-/** A sentinel asks the replica that it promotes once a second, and then tells the others. */
-const PROMOTION_SHOWS_WITHIN_MS = 2000
 
 /** Remembers the primaries that a piece of work used, and tells afterwards whether they still are what they were. */
 export class PrimaryCheck {

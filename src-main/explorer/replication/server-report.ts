@@ -7,6 +7,9 @@ import { historyIdsIn } from './replication-info.ts'
 
 type Fields = ReadonlyMap<string, string>
 
+/** In the INFO of `slotscope proxy --single`, whose other fields are those of one node among several. */
+export const SINGLE_ENDPOINT_FIELD = 'slotscope_single_endpoint'
+
 /** What a server without cluster mode says of itself and its neighbours. */
 export interface ServerReport {
   /** Changes with each start. Empty if the user may not run INFO. */

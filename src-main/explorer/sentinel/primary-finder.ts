@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { bytesFromText, textFromBytes } from '../../engine/text.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../address.ts'
@@ -21,6 +22,8 @@ export interface PrimaryFinderOptions {
   readonly credentials?: Credentials | undefined
 }
 
+/** A sentinel asks the replica that it promotes once a second, and then tells the others. */
+export const PROMOTION_SHOWS_WITHIN_MS = 2000
 const TIMEOUT_MS = 3000
 const LISTEN_AGAIN_MS = 1000
 
@@ -33,7 +36,7 @@ export class PrimaryFinder {
   #timer: NodeJS.Timeout | undefined
   #closed = false
   /** Of the primary, as the sentinel last read it. */
-  #told: { readonly address: NodeAddress | undefined; readonly runId: string | undefined } | undefined
+  #told: { readonly address: NodeAddress | undefined; readonly runId: string | undefined; readonly isFailingOver: boolean } | undefined
 
   constructor(options: PrimaryFinderOptions) {
     this.#options = options
@@ -75,6 +78,15 @@ export class PrimaryFinder {
     const evidence = runIdEvidence(told?.address !== undefined && sameAddress(told.address, primary) ? told.runId : undefined, runId)
     if (evidence === undefined) return this.#options.path.isLoopbackElsewhere(primary) ? 'unproven' : undefined
     return evidence === 'same' ? undefined : evidence
+  }
+
+  /** Whether what this server has taken until now will last. A primary that is being replaced takes writes for some seconds more. @throws ConnectFailure */
+  async staysPrimary(primary: NodeAddress): Promise<boolean> {
+    // Only the sentinel that leads a failover knows of it at once.
+    if (this.#sentinels.length > 1 || this.#told?.address === undefined) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    if (!sameAddress(await this.find(), primary)) return false
+    const told = this.#told!
+    return !told.isFailingOver || !sameAddress(told.address!, primary)
   }
 
   /** Calls `listener` with the new primary after each failover, as soon as a sentinel tells it. */
@@ -122,7 +134,7 @@ export class PrimaryFinder {
 
   #noteRunId(master: RespValue): void {
     const fields = fieldsOf((replyItems(master) ?? []).map((field) => textFromBytes(replyBytes(field) ?? '')))
-    this.#told = { address: addressOf(fields.get('ip'), fields.get('port')), runId: fields.get('runid') }
+    this.#told = { address: addressOf(fields.get('ip'), fields.get('port')), runId: fields.get('runid'), isFailingOver: fields.get('flags')?.includes('failover_in_progress') === true }
   }
 
   /** Puts the sentinel that answered first, since the next question is likely to succeed there. */

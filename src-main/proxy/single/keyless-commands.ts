@@ -1,5 +1,6 @@
 import { asciiLower, asciiUpper } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
+import { SINGLE_ENDPOINT_FIELD } from '../../explorer/replication/server-report.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, errorReply, integerOf, integerReply, isError, withText } from '../replies.ts'
@@ -46,7 +47,16 @@ const anyKey: Join = (replies) => {
   return keys[randomTurn++ % keys.length] ?? replies[0]!
 }
 
-const info: Way = async (command, courier) => withText(await harmless(command, courier), (text) => text.replace(/^((?:redis|server)_mode):cluster/m, '$1:standalone').replace(/^cluster_enabled:1/m, 'cluster_enabled:0'))
+const info: Way = async (command, courier) => withText(await harmless(command, courier), asStandalone)
+
+/** A tool that follows the addresses of replicas would reach one shard, and take it for all. */
+function asStandalone(text: Bytes): Bytes {
+  return text
+    .replace(/^((?:redis|server)_mode):cluster/m, `$1:standalone\r\n${SINGLE_ENDPOINT_FIELD}:1`)
+    .replace(/^cluster_enabled:1/m, 'cluster_enabled:0')
+    .replace(/^connected_slaves:\d+/m, 'connected_slaves:0')
+    .replaceAll(/^slave\d+:.*\r\n/gm, '')
+}
 
 function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => void): Way {
   return async (command, courier) => {

@@ -1,10 +1,12 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { BulkOrder } from '../../../src-main/contract/bulk.ts'
 import { slotscope } from '../../support/program.ts'
 import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { askSentinel, failOver, fillDatabase, keyCounts, KeyspaceServers, PASSWORDS } from '../keyspaces/keyspace-lab.ts'
+import { proxyFor } from '../proxy/proxy-lab.ts'
+import { TribCluster } from '../trib-cluster.ts'
 import { BulkLab, verdictOf } from './bulk-lab.ts'
 
 const KIND = 'redis-8.8'
@@ -78,6 +80,26 @@ describe.skipIf(isKindMissing(KIND, 'writes and the server that takes them'))('k
       .then(() => lab.connect(primary.port, { password: PASSWORDS.servers }))
     const [job, ...outcomes] = await Promise.all([lab.run(id, DELETE), edit(id, 'a'), edit(limited, 'b'), late.then((lateId) => edit(lateId, 'c'))])
     expect([verdictOf(job), ...outcomes]).toEqual([['incomplete', containing('was replaced')], expect.stringMatching(/^unconfirmed|nothing was written/), 'unconfirmed', 'unconfirmed'])
+  })
+
+  it('are not called written by a pipe into a primary that the sentinels replace', async () => {
+    const { primary, replicas: [replica], port } = await group([])
+    const args = ['cli', '--no-auth-warning', '-p', String(port), '--sentinel', 'shop', '-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels, '--pipe']
+    expect(await slotscope(args, { input: 'SET a 1\r\n' })).toMatchObject({ code: 0, stderr: '' })
+    // So that it stays a primary, however slow the machine is.
+    await primary.call('acl', 'setuser', 'default', '-slaveof', '-replicaof')
+    const piping = slotscope([...args, '--pipe-timeout', '0'], { input: 'SET started 1\r\nBLPOP never 0\r\n' })
+    await until('the pipe has begun', async () => (await replica!.call('exists', 'started')) === 1)
+    await failOver(port, 'shop', replica!)
+    await primary.call('rpush', 'never', 'now')
+    expect(await piping).toMatchObject({ code: 1, stderr: containing('the writes that it took may be lost') })
+  })
+
+  it('are left alone behind the single endpoint of a proxy', async () => {
+    const cluster = await TribCluster.start(KIND, { primaries: 3, replicas: 1 })
+    onTestFinished(() => cluster.stop())
+    const connectionId = await lab.connect((await proxyFor('single', [cluster.address(0)])).port)
+    expect(await lab.page.call('bulk.start', { connectionId, order: DELETE, speed: 'fast' })).toMatchObject({ ok: false, message: containing('single endpoint of a proxy') })
   })
 
   it('are written to the new primary while the failover still waits for a replica', async () => {
