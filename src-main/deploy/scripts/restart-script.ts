@@ -12,7 +12,11 @@ export function restartScript({ hosts }: Deployment, own: readonly PlannedNode[]
 for port in ${own.map(({ port }) => port).join(' ')}; do
   ${commandOf('wait-ready.sh')}
   echo "Restarting the node at port $port."
-${restartNode.map((line) => `  ${line}\n`).join('')}done
+  # pre-stop.sh keeps the node out of failovers, which must not last if it is not restarted.
+  trap '${commandOf('cli.sh')} -p "$port" config set cluster-replica-no-failover no >/dev/null' EXIT
+  trap 'exit 1' HUP INT TERM
+${restartNode.map((line) => `  ${line}\n`).join('')}  trap - EXIT
+done
 ${commandOf(hosts.length > 1 ? 'fail-back.sh' : 'wait-ready.sh')}
 echo "Restarted the nodes of this machine."
 `)

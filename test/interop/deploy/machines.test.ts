@@ -49,6 +49,10 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     const handOver = (port: number): string => `./wait-ready.sh\n./pre-stop.sh 127.0.0.1:${port}\n./cli.sh -p ${port} config set cluster-replica-no-failover no`
     await application.expectUndisturbedBy(async () => expectSuccess(await lab.shell([7000, 7003, 7000].map(handOver).join('\n'), env)))
     expect(expectSuccess(await lab.shell('cat log/redis-7003.log'))).toContain('Taking over the master')
+
+    lab.edit('stop.sh', 'set -eu', 'exit 1')
+    expect((await lab.shell('./restart.sh', env)).code).toBe(1)
+    expect(expectSuccess(await lab.shell('./cli.sh config get cluster-replica-no-failover', env)), 'a failed restart leaves failovers on').toBe('cluster-replica-no-failover\nno\n')
   })
 
   it.each(KINDS.conf)('keeps its keys when a primary has lost its folder, after a stop and after a crash, on %s', SLOW, async (kind) => {
