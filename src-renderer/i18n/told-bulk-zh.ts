@@ -49,6 +49,7 @@ const OF_JOBS: readonly Rule[] = [
     [new RegExp(`^(\\S+) ${start}.*$`), (address) => `${address} ${words}`],
   ]),
   [/^This address leads to another cluster now.*$/, '此地址现在通向另一个集群，因此连接已被设为只读。若要更改该集群，请重新连接或关闭只读。'],
+  [/^This replica has copied other data since.*$/, '统计键之后，这个副本已同步了另一份数据。请重新打开此对话框。'],
   [/^SWAPDB ran on this server, so the database.*$/, '这台服务器执行了 SWAPDB，数据库中的键可能已不是确认任务时的那些。'],
   [/^(\w+) ran on this server during the job.*$/, (name) => `这台服务器在任务期间执行了 ${name}，已写入的内容可能丢失。`],
   [/^This server has hash fields that expire, but no HPTTL.*$/, '这台服务器有带过期时间的哈希字段，但没有 HPTTL 命令，因此结果中缺少这些过期时间。'],

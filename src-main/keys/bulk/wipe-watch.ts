@@ -3,6 +3,7 @@ import type { Job } from './job.ts'
 import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
 
 const SWAPPED = 'SWAPDB ran on this server, so the database may hold other keys than those that the job was confirmed for.'
+const RESYNCED = 'This replica has copied other data since its keys were counted.'
 
 /** Call it when a dialog begins to count, and its result before the job starts. That gives the reason if the database may have been exchanged. */
 export function watchForSwap(reach: Reach): () => Promise<string | undefined> {
@@ -11,8 +12,14 @@ export function watchForSwap(reach: Reach): () => Promise<string | undefined> {
   const first = stateAt(reach, node)
   return async () => {
     const [before, now] = [await first, await stateAt(reach, node)]
-    return before !== undefined && now !== undefined && wipesBetween(before, now).includes('SWAPDB') ? SWAPPED : undefined
+    if (before === undefined || now === undefined) return undefined
+    return wipesBetween(before, now).includes('SWAPDB') ? SWAPPED : hasCopiedOtherData(before, now) ? RESYNCED : undefined
   }
+}
+
+/** As when its primary has come back empty. */
+function hasCopiedOtherData({ replication: before }: SourceState, { replication: now }: SourceState): boolean {
+  return before?.link !== undefined && now?.link !== undefined && ![now.historyId, now.earlier?.historyId].includes(before.historyId)
 }
 
 /** Notices commands that empty or exchange the database that a job writes to. */

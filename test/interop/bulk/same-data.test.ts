@@ -138,6 +138,19 @@ describe.skipIf(isKindMissing(KIND, 'jobs whose servers are exchanged'))('a job 
     expect(await lab.page.call('bulk.start', { connectionId, order: DELETE, speed: 'fast' })).toMatchObject({ ok: false, message: expect.stringContaining('SWAPDB ran') })
   })
 
+  it('when a replica copies an empty primary between the count and the confirmation', async () => {
+    const [primary, empty] = await Promise.all([filled(servers.server(), 5), servers.server()])
+    const replica = await servers.replicaOf(primary)
+    const connectionId = await lab.connect(replica.port)
+    const keyspace = { db: 0, fromReplica: true }
+    await lab.page.value('bulk.preview', { previewId: 'resynced', connectionId, keyspace, filter: { pattern: 'k*' }, speed: 'fast' })
+    await until('the keys are counted', () => lab.page.events('bulk.previewed').some(({ previewId, isOver }) => previewId === 'resynced' && isOver))
+    await replica.call('replicaof', '127.0.0.1', empty.port)
+    await until('it is empty', async () => (await replica.text('info', 'replication')).includes('master_link_status:up') && (await replica.call('dbsize')) === 0)
+    const order = { kind: 'export', filter: { pattern: 'k*' }, format: 'jsonl', path: `${lab.home}/resynced.jsonl` } as const
+    expect(await lab.page.call('bulk.start', { connectionId, keyspace, order, speed: 'fast' })).toMatchObject({ ok: false, message: expect.stringContaining('has copied other data') })
+  })
+
   it('and notices a swap without INFO by a last scan', async () => {
     const server = await filled(servers.server(), 5000)
     await fillDatabase(server, 1, 'k-other:', 5000)
