@@ -12,6 +12,8 @@ import { paperMachines } from './paper-systemd.ts'
 const WHAT = 'rolling restarts of exports'
 const SLOW = { timeout: 600_000 }
 const HOSTS = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
+/** In CLUSTER NODES. A primary that has just handed over keeps its flag there until its next ping. */
+const SERVES_SLOTS = /connected \d/
 const KINDS = { conf: kindsOr('redis-8.8'), systemd: kindsOr('redis-7.4') }
 
 describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS.conf, ...KINDS.systemd, 'redis-6.2' as const, 'redis-7.4' as const].some((kind) => isKindMissing(kind, WHAT)))('an export', () => {
@@ -143,7 +145,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
 
     await application.expectUndisturbedBy(async () => {
       for (const machine of machines) expectSuccess(await machine.shell(lab.steps('Restart')[0]!))
-      const primaries = expectSuccess(await machines[0]!.shell('sudo /etc/redis-cluster/cli.sh cluster nodes')).split('\n').filter((line) => line.includes('master'))
+      const primaries = expectSuccess(await machines[0]!.shell('sudo /etc/redis-cluster/cli.sh cluster nodes')).split('\n').filter((line) => SERVES_SLOTS.test(line))
       expect(primaries.map((line) => line.split(/[ :]/)[1]).sort(), 'each machine has a primary').toEqual(HOSTS)
       expectSuccess(await machines[1]!.shell(lab.steps('Stop')[0]!))
       expectSuccess(await machines[1]!.shell(`${start}sudo /etc/redis-cluster/wait-ready.sh`))
@@ -165,7 +167,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     await application.fill()
     // Only nodes that start from now on get it.
     lab.addProgram('redis-server', `#!/bin/sh\nexec '${realpathSync(dirname(serverProgram('redis-8.8')))}/redis-8.8-server' "$@"\n`)
-    const primaryHosts = async (): Promise<string[]> => expectSuccess(await machines[0]!.shell('sudo /etc/redis-cluster/cli.sh cluster nodes')).split('\n').filter((line) => line.includes('master')).map((line) => line.split(/[ :]/)[1]!).sort()
+    const primaryHosts = async (): Promise<string[]> => expectSuccess(await machines[0]!.shell('sudo /etc/redis-cluster/cli.sh cluster nodes')).split('\n').filter((line) => SERVES_SLOTS.test(line)).map((line) => line.split(/[ :]/)[1]!).sort()
     expectSuccess(await machines[0]!.shell(lab.steps('Restart')[0]!))
     expect(await primaryHosts()).not.toContain(HOSTS[0])
     for (const machine of machines.slice(1)) expectSuccess(await machine.shell(lab.steps('Restart')[0]!))
