@@ -20,8 +20,12 @@ async function withReplicas(kind: ServerKind, primaryIndexes: readonly number[],
 it.each((['redis-6.2', 'redis-7.4', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))('a node of %s that was reset gets no slots while its cluster still knows it', async (kind) => {
   const { cluster, source } = await withReplicas(kind, [0], 2)
   await source.call('set', '{b}', 'value')
-  await cluster.nodes[3]!.call('cluster', 'reset')
+  const reused = cluster.nodes[3]!
   for (const args of [['fix', cluster.address(3)], ['fix', cluster.address(3), '--fix-with-unreachable-masters'], ['create', ...[3, 4, 5].map((i) => cluster.address(i))]]) {
+    // Valkey meets such a node again a node timeout after its reset, so each command gets a reset of its own.
+    await reused.call('cluster', 'meet', '127.0.0.1', source.port)
+    await until('it knows its cluster', async () => (await reused.text('cluster', 'nodes')).match(/ connected \d/g)?.length === 3)
+    await reused.call('cluster', 'reset')
     expect(await cluster.trib(...args, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('a cluster still contacts it') })
   }
   expect(await source.call('get', '{b}')).toBe('value')
