@@ -132,7 +132,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
     writeFileSync(join(folder, 'shop/data/dump.rdb'), Buffer.alloc(5_000_000))
     await page.getByTestId('deploy-page-review').click()
     await page.getByTestId('review-folder').setInputFiles(join(folder, 'shop'))
-    await expect.poll(findings, WAIT).toEqual(['bus-not-published', 'same-address'])
+    await expect.poll(findings, WAIT).toEqual(['bus-not-published', 'same-address', 'edited-export'])
     await lookAt('review')
     await page.getByTestId('review-example').click()
     await expect.poll(findings, WAIT).toEqual(['bus-not-published', 'inside-address', 'open-to-all', 'not-created'])
