@@ -8,7 +8,7 @@ import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
 
 /** A StatefulSet replaces a replica that is gone, so its primary waits for it. */
 const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
-/** The longest run of pre-stop.sh with a replica that can take over, and time to save. */
+/** Time for pre-stop.sh to fail over, and for the server to save. A long rewrite of the append-only file is cut off. */
 export const GRACE_SECONDS = 180
 
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
