@@ -3,6 +3,7 @@ import { argumentText } from '../../explorer/command-text.ts'
 import type { ProxyFinding, ProxyOutage, ProxyReport } from './report-data.ts'
 
 const NOT_SEEN = 'The proxy does not see commands that a client refuses itself, or gives up on before it sends them.'
+const SEE_TRACE = 'Some commands ended in an error: --trace shows them. '
 
 /** A report for a shell. */
 export function reportLines({ totals, libraries, hotSlots, tableFailure, outages, findings }: ProxyReport): string[] {
@@ -18,13 +19,13 @@ export function reportLines({ totals, libraries, hotSlots, tableFailure, outages
     ...hotSlots.slice(0, 3).map(({ slot, commands, key, owner }, at) => [at === 0 ? 'Busiest slots' : '', `${slot}: ${number(commands)}, with keys such as ${key}${owner ? ` at ${argumentText(formatAddress(owner))}` : ''}`] as const),
   ]
   const remarks = [...(tableFailure === undefined ? [] : ['', `[WARNING] The proxy cannot read the slot table, and may miss failovers. ${tableFailure}`]), ...outages.flatMap(outageLines), ...findings.flatMap(findingLines)]
-  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...remarks, '', `${remarks.length === 0 ? 'Nothing stands out. ' : ''}${NOT_SEEN}`]
+  return [...rows.map(([name, value]) => `${name.padEnd(15)}${value}`), ...remarks, '', `${remarks.length > 0 ? '' : totals.errors > 0 ? SEE_TRACE : 'Nothing stands out. '}${NOT_SEEN}`]
 }
 
 function outageLines({ node, successor, sinceMs, lengthMs, isOver, closedConnections }: ProxyOutage): string[] {
   const [from, to] = [node, successor].map((each) => each && argumentText(formatAddress(each)))
   const length = `${(lengthMs / 1000).toFixed(1)} s`
-  const what = to === undefined ? `${from} could not be reached for ${length}${isOver ? '' : ', and still cannot'}.` : `Failover from ${from} to ${to}${lengthMs === 0 ? '' : `, after ${length} without an answer`}.`
+  const what = to === undefined ? `${from} could not be reached for ${length}${isOver ? '' : ', and has answered no command since'}.` : `Failover from ${from} to ${to}${lengthMs === 0 ? '' : `, after ${length} without an answer`}.`
   return [
     '',
     `[NOTE] ${new Date(sinceMs).toISOString()}: ${what}${closedConnections === 0 ? '' : ` Connections that the proxy closed because of it: ${number(closedConnections)}.`}`,

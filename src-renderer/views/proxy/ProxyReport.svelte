@@ -52,7 +52,7 @@
   {#if totals.commands === 0}
     <FindingCard tone="note" code="none"><strong>{text.waiting}</strong></FindingCard>
   {:else if outages.length === 0 && tableFailure === undefined}
-    <FindingCard tone="ok" code="none"><strong>{text.nothing}</strong><p>{text.notSeen}</p></FindingCard>
+    <FindingCard tone={totals.errors > 0 ? 'note' : 'ok'} code="none"><strong>{totals.errors > 0 ? text.seeTrace : text.nothing}</strong><p>{text.notSeen}</p></FindingCard>
   {/if}
 {/each}
 {#if hotSlots.length > 0}

@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process'
+import { readdirSync } from 'node:fs'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -35,6 +37,29 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
     await until('it is ready', () => proxy.output().includes('Proxy ready'))
     await proxy.stop('SIGINT')
     expect(proxy.output()).toContain('Nothing stands out. The proxy does not see commands that a client refuses itself')
+  })
+
+  it('the report does not pass over errors for which it has no advice', async () => {
+    const port = await freePortRow(4)
+    const proxy = startSlotscope(['proxy', '--port', String(port), `127.0.0.1:${node.port}`])
+    await until('it is ready', () => proxy.output().includes('Proxy ready'))
+    await clientAt(port).say('SET text a', 'INCR text')
+    await proxy.stop('SIGINT')
+    expect(proxy.output()).toContain('\nSome commands ended in an error: --trace shows them. The proxy does not see')
+  })
+
+  it('a proxy that has run out of file descriptors blames no node, and serves again once clients have left', async () => {
+    const proxy = await proxyFor('single', [`127.0.0.1:${node.port}`])
+    const { pid } = proxy.process.child
+    const clients = Array.from({ length: 20 }, () => clientAt(proxy.port))
+    const socketCount = readdirSync(`/proc/${pid}/fd`).length + clients.length
+    await until('all are accepted', () => readdirSync(`/proc/${pid}/fd`).length >= socketCount)
+    execFileSync('prlimit', ['--pid', String(pid), `--nofile=${socketCount + 5}`])
+    const replies = await Promise.all(clients.map((client) => client.ask('SET a 1')))
+    expect(new Set(replies.map((reply) => (/EMFILE|Too many open files/.test(reply) ? 'EMFILE' : reply)))).toEqual(new Set(['+OK', 'EMFILE']))
+    for (const client of clients) client.close()
+    await until('it serves again', async () => (await clientAt(proxy.port).ask('SET a 1')) === '+OK')
+    expect((await proxy.stop()).outages).toEqual([])
   })
 
   it('SCAN has cursors of 64 bits, also where the server uses all of them', async () => {
