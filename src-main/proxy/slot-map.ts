@@ -39,6 +39,8 @@ export class SlotMap {
   version = 0
   /** Why no node gave the table at the last reading. A refusal, as of a password that has changed, goes before a node that is down. */
   failure: ConnectFailure | undefined
+  /** The node that gave the table sees the cluster as down. It may be cut off from the others, and then misses their failovers. */
+  isDoubtful = false
   /** A primary has lost all its slots to a node that had none. */
   onFailover: ((from: NodeAddress, to: NodeAddress) => void) | undefined
   readonly #access: ClusterAccess
@@ -54,6 +56,8 @@ export class SlotMap {
   #betterConnection: NodeConnection | undefined
   #searchedAtMs = -Infinity
   #searchCount = 0
+  /** Each refusal would add to the node's ACL log. */
+  #mayAskForState = true
   #commandsAtMs = -Infinity
   #readingCommands: Promise<void> = Promise.resolve()
   #connection: NodeConnection | undefined
@@ -165,7 +169,7 @@ export class SlotMap {
     }))
   }
 
-  /** For a command that no node serves. The table may come from a node that is cut off from the others, so one is sought that is not. */
+  /** The table may come from a node that is cut off from the others, so one is sought that is not. */
   searchBetterSource(): void {
     if (performance.now() - this.#searchedAtMs < SEARCH_EVERY_MS) return
     this.#searchedAtMs = performance.now()
@@ -188,11 +192,16 @@ export class SlotMap {
 
   async #offerSource(node: NodeAddress): Promise<void> {
     const connection = await this.#open(node).catch(noReply)
-    const reply = await connection?.send(['CLUSTER', 'INFO']).catch(noReply)
-    // Where CLUSTER INFO is forbidden, any other node is worth a try.
-    const isBetter = reply !== undefined && !replyBytes(reply)?.includes('cluster_state:fail')
+    const isBetter = connection !== undefined && (await this.#seesClusterDown(connection).catch(noReply)) === false
     if (isBetter && this.#betterConnection === undefined && !this.#isClosed) this.#betterConnection = connection
     else connection?.close()
+  }
+
+  /** @returns false also where CLUSTER INFO is forbidden */
+  async #seesClusterDown(connection: NodeConnection): Promise<boolean> {
+    const reply = this.#mayAskForState ? await connection.send(['CLUSTER', 'INFO']) : undefined
+    if (reply?.type === 'error' && reply.message.startsWith('NOPERM')) this.#mayAskForState = false
+    return replyBytes(reply)?.includes('cluster_state:fail') === true
   }
 
   #open(address: NodeAddress): Promise<NodeConnection> {
@@ -224,11 +233,13 @@ export class SlotMap {
     this.#readAtMs = performance.now()
     if (this.#connection?.isOpen !== true) this.#connection = await this.#open(node)
     if (this.#isClosed) return this.#connection.close()
-    const table = await this.#ask(['CLUSTER', 'SLOTS'])
+    const [isDown, table] = await Promise.all([this.#seesClusterDown(this.#connection), this.#ask(['CLUSTER', 'SLOTS'])])
     // A node that was taken out of the cluster knows no slots.
     if (table.type !== 'array' || table.items.length === 0) throw new ConnectFailure('refused', node, 'it knows of no node that serves a slot')
     this.#cache.load(table, node.host)
+    this.isDoubtful = isDown
     this.#take()
+    if (isDown) this.searchBetterSource()
   }
 
   async #ask(args: readonly string[]): Promise<RespValue> {

@@ -1,17 +1,21 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
-import type { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { inTime } from '../../explorer/in-time.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { type CommandFacts, factsOf } from '../command-facts.ts'
 import { firstGreeting, type Greeting, keyOf } from '../greeting.ts'
 import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
-import { failureReply, isError, isNoAuth } from '../replies.ts'
+import { errorReply, failureReply, isError, isNoAuth } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
 import { Errand, PATIENCE_MS, type Sender } from './errand.ts'
 
+export const PRIMARIES_UNKNOWN = errorReply('CLUSTERDOWN The cluster is down, so this command may not have reached all of its primaries')
 const RETRY_PAUSE_MS = 100
+/** What any primary can answer is then asked of the next one. */
+const HUNG_MS = 2000
 /** Errors that PING gets only once the login is checked, and that of a server without PING. */
 const AFTER_LOGIN = /^-(NOPERM|BUSY|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|ERR unknown command)/
 
@@ -95,15 +99,15 @@ export class Courier implements Sender {
     // Nodes don't redirect commands without keys, so nothing else would tell of a new primary.
     await map.refresh(0)
     for (;;) {
-      const { primaries } = map
+      const { primaries, isDoubtful } = map
       const errands = await Promise.all(primaries.filter((node) => !replies.has(node)).map((node) => this.errand(command, node).attempt()))
       for (const { node, reply } of errands) if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
       const late = errands.filter(({ node }) => !replies.has(node))
       const all = primaries.map((node) => replies.get(node)!)
-      if (late.length === 0) return all.find(isError) ?? all
+      if (late.length === 0 && (!isDoubtful || all.some(isError))) return all.find(isError) ?? all
       const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
       if (hopeless !== undefined) return hopeless
-      if (!(await this.mayRetry(startedAtMs))) return late[0]!.lastReply()
+      if (!(await this.mayRetry(startedAtMs))) return late[0]?.lastReply() ?? PRIMARIES_UNKNOWN
     }
   }
 
@@ -206,12 +210,20 @@ export class Courier implements Sender {
     return [home, ...primaries].find((node) => this.#links.get(node)?.isUsable === true) ?? home
   }
 
+  /** A late reply could still change the link's login or transaction. */
+  #giveUpOn(node: NodeAddress): ConnectFailure {
+    this.#links.get(node)?.close()
+    return new ConnectFailure('timeout', node, `no reply within ${HUNG_MS} ms`)
+  }
+
   /** Tries each primary in turn. */
   async #askAny(first: NodeAddress, ask: (node: NodeAddress) => Promise<Bytes>): Promise<Bytes> {
     const startedAtMs = performance.now()
     for (let nodes = [first, ...this.parts.map.primaries.filter((node) => node !== first)]; ; ) {
       if (this.port.presence.isGone) return failureReply(new Error('The connection is closed.'))
-      const reply = await ask(nodes.shift()!).catch((failure: ConnectFailure) => failure)
+      const node = nodes.shift()!
+      const answer = ask(node).catch((failure: ConnectFailure) => failure)
+      const reply = nodes.length === 0 ? await answer : ((await inTime(answer, HUNG_MS)) ?? this.#giveUpOn(node))
       if (typeof reply === 'string') return reply
       if (reply instanceof GreetingRefused) return reply.reply
       if (!isOutOfReach(reply) || (nodes.length === 0 && !(await this.mayRetry(startedAtMs)))) return failureReply(reply)

@@ -21,6 +21,7 @@ export class LaterWrites {
   #heldBytes = 0
   /** Keys up to this arrival were too many to keep, so all count as written. */
   #forgottenAtMs = -Infinity
+  #lastArrivalMs = -Infinity
   #isWatching = false
 
   constructor(mostBytes: number) {
@@ -36,6 +37,7 @@ export class LaterWrites {
   /** For a command that a node has run. */
   note({ keys, isRead }: CommandFacts, arrivedAtMs: number): void {
     if (!this.#isWatching || isRead) return
+    if (keys.length > 0) this.#lastArrivalMs = Math.max(arrivedAtMs, this.#lastArrivalMs)
     for (const key of keys) {
       const known = this.#arrivals.get(key)
       if (known === undefined) this.#heldBytes += key.length + KEY_BYTES
@@ -46,6 +48,7 @@ export class LaterWrites {
 
   isOvertaken({ name, keys, isRead }: CommandFacts, arrivedAtMs: number): boolean {
     if (!this.#isWatching || isRead || KEEPING.test(name) || isScript(name)) return false
+    if (name === 'flushall' || name === 'flushdb') return this.#lastArrivalMs - arrivedAtMs > LEAST_WAIT_MS
     return keys.some((key) => (this.#arrivals.get(key) ?? this.#forgottenAtMs) - arrivedAtMs > LEAST_WAIT_MS)
   }
 

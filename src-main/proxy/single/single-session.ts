@@ -159,7 +159,7 @@ export class SingleSession implements Session {
     // Only a node knows whether the user lacks the right, too.
     if (!transaction.isOpen && (command.name === 'exec' || command.name === 'discard')) return this.#courier.probe(command.args)
     switch (command.name) {
-      case 'multi': return transaction.begin()
+      case 'multi': return transaction.begin(command)
       case 'exec': return transaction.run(command)
       case 'discard': return transaction.discard()
       case 'watch': return transaction.watch(command)

@@ -73,8 +73,8 @@ export class Transaction {
     return this.#watches[0]?.node
   }
 
-  async begin(): Promise<Bytes> {
-    if (this.isOpen) return errorReply('ERR MULTI calls can not be nested')
+  async begin(command: CommandFacts): Promise<Bytes> {
+    if (this.isOpen) return this.#refuseInside(command, 'ERR MULTI calls can not be nested')
     // Asking would end a WATCH.
     const refusal = this.#watches.length > 0 ? undefined : await this.#courier.checkMulti()
     if (refusal !== undefined) return refusal
@@ -98,7 +98,7 @@ export class Transaction {
   }
 
   async watch(command: CommandFacts): Promise<Bytes> {
-    if (this.isOpen) return errorReply('ERR WATCH inside MULTI is not allowed')
+    if (this.isOpen) return this.#refuseInside(command, 'ERR WATCH inside MULTI is not allowed')
     const errand = this.#courier.errand({ ...command, isRead: true })
     const reply = await errand.finish()
     if (isError(reply)) return reply
@@ -128,6 +128,13 @@ export class Transaction {
     this.discard()
     if (reply[0] === '*' && queued.some(({ name }) => name.startsWith('eval'))) elementsOf(reply).forEach((element, at) => this.#courier.parts.scripts.noteReply(queued[at]!.name, queued[at]!.args, element))
     return reply
+  }
+
+  /** Valkey 9 aborts the transaction for it, and Redis only refuses the command. */
+  #refuseInside({ args }: CommandFacts, redisMessage: string): Promise<Bytes> | Bytes {
+    if (!this.#courier.parts.map.commands.flagsOf(args).has('no_multi')) return errorReply(redisMessage)
+    this.spoil()
+    return this.#courier.queueOnly(args).then((reply) => (isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : errorReply(redisMessage)))
   }
 
   #refuseCrossSlot(command: CommandFacts): Bytes {

@@ -6,7 +6,7 @@ import { startNode, type TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { CLUSTER_ARGUMENTS, TribCluster } from '../trib-cluster.ts'
-import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
+import { clientAt, MODES, ownerPortIn, portFor, proxyFor } from './proxy-lab.ts'
 import { CLOSED, LATE, RawClient } from './raw-client.ts'
 
 /* The key a is on the third primary, b on the first. */
@@ -77,11 +77,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     const { port } = await proxyFor('single', [cluster.address(0)])
     const [held, other] = [clientAt(port), clientAt(port)]
     await cluster.nodes[2]!.crash()
-    held.write('GET a', 'SET b old', 'MULTI', 'SET {b}2 old', 'EXEC', 'INCR {b}n', 'SET {b}own 1')
+    held.write('GET a', 'SET b old', 'MULTI', 'SET {b}2 old', 'EXEC', 'INCR {b}n', 'SET {b}own 1', 'FLUSHALL')
     await delay(500)
     expect(await other.say('SET b new', 'SET {b}2 new', 'INCR {b}n', 'SET {b}3 first')).toEqual(['+OK', '+OK', ':1', '+OK'])
     held.write('SET {b}3 second')
-    expect((await held.read(8)).map((reply) => reply.split(' ')[0])).toEqual(['$-1', '-TRYAGAIN', '+OK', '-TRYAGAIN', '-EXECABORT', ':2', '+OK', '+OK'])
+    expect((await held.read(9)).map((reply) => reply.split(' ')[0])).toEqual(['$-1', '-TRYAGAIN', '+OK', '-TRYAGAIN', '-EXECABORT', ':2', '+OK', '-TRYAGAIN', '+OK'])
     expect(await cluster.nodes[0]!.call('mget', 'b', '{b}2', '{b}3')).toEqual(['new', 'new', 'second'])
   })
 
@@ -99,6 +99,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     child.kill('SIGCONT')
     await clientAt(proxy.port).ask('GET a')
     expect((await proxy.stop()).outages).toMatchObject([{ node: { port: cluster.nodes[2]!.port }, isOver: true }])
+  })
+
+  it('a single endpoint lets clients log in while the primary that it asks first hangs', async () => {
+    const cluster = await TribCluster.start('redis-7.4', { primaries: 3, extra: ['--cluster-node-timeout', '120000', '--user', 'app', 'on', '>pw', '~*', '+@all'] })
+    onTestFinished(() => cluster.stop())
+    const { port } = await proxyFor('single', [cluster.address(2)])
+    cluster.nodes[0]!.process.child.kill('SIGSTOP')
+    onTestFinished(() => void cluster.nodes[0]!.process.child.kill('SIGCONT'))
+    const client = clientAt(port)
+    expect([await client.ask('AUTH app pw', 20_000), await client.ask('SET a 1', 20_000)]).toEqual(['+OK', '+OK'])
   })
 
   it('a single endpoint whose own password has expired says so, and still finds the successor', async () => {
@@ -233,6 +243,23 @@ it('a single endpoint follows the majority when the node that it was given is cu
   await sandbox.cut(seed.port)
   await until('it knows that it is alone', async () => (await clientAt(seed.port).ask('CLUSTER INFO')).includes('cluster_state:fail'))
   expect(await client.ask('SET b after', 25_000)).toBe('+OK')
+})
+
+it('a single endpoint counts, scans and flushes the successor of a node that is cut off, before any key has shown it', async () => {
+  await using sandbox = await startSandbox({ nodeTimeoutMs: 1000, relay: true })
+  const [seed, other] = sandbox.nodes
+  const clients = await Promise.all([1, 2, 3].map(async () => clientAt((await proxyFor('single', [`${seed!.host}:${seed!.port}`])).port)))
+  await sandbox.cut(seed!.port)
+  const port = await until('it is replaced', async () => [ownerPortIn(await clientAt(other!.port).ask('CLUSTER NODES'), 'b')].find((owner) => owner !== seed!.port))
+  const successor = clientAt(port)
+  await until('its successor takes a write', async () => (await successor.ask('SET b 1')) === '+OK')
+  const keys: string[] = []
+  for (let cursor = '0'; ; ) {
+    const lines = (await clients[0]!.ask(`SCAN ${cursor}`)).split('\r\n')
+    keys.push(...lines.slice(5))
+    if ((cursor = lines[2]!) === '0') break
+  }
+  expect([keys, await clients[1]!.ask('DBSIZE'), await clients[2]!.ask('FLUSHALL'), await successor.ask('DBSIZE')]).toEqual([['b'], ':1', '+OK', ':0'])
 })
 
 describe.skipIf((['redis-7.2', 'redis-8.8'] as const).some((kind) => isKindMissing(kind, 'an upgrade behind a proxy')))('while nodes are upgraded', () => {

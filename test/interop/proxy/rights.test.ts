@@ -40,6 +40,14 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await earlier.say('GET b', 'RESET', 'GET b')).toEqual(['$6\r\nsecret', '+RESET', refused('NOAUTH')])
     })
 
+    it('runs or aborts a transaction after MULTI or WATCH in it, as the server does', async () => {
+      const [proxied, direct] = [clientAt(await start()), clientAt(cluster.nodes[0]!.port)]
+      for (const nested of ['MULTI', 'WATCH b']) {
+        const lines = ['DEL b', 'MULTI', 'INCR b', nested, 'EXEC', 'GET b', 'DEL b']
+        expect(await proxied.say(...lines)).toEqual(await direct.say(...lines))
+      }
+    })
+
     it('takes no large request before a login, and any first one where none is needed', async () => {
       const port = await start()
       const large = ['SET', 'b', 'x'.repeat(1_000_000)]
