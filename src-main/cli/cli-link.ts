@@ -1,4 +1,5 @@
 import { ClusterClient } from '../explorer/cluster-client.ts'
+import type { Credentials } from '../explorer/credentials.ts'
 import type { CommandTrace } from '../explorer/hop-trace.ts'
 import { storyOf } from '../explorer/hop-story.ts'
 import { NetworkPath } from '../explorer/connect/network-path.ts'
@@ -20,9 +21,13 @@ export async function openLink(options: CliOptions, screen: Screen): Promise<Ter
   const { credentials, tls } = linkAccess(options)
   const [{ SentinelLink }, { PrimaryFinder }] = await Promise.all([import('../terminal/sentinel-link.ts'), import('../explorer/sentinel/primary-finder.ts')])
   const sentinels = [{ host: options.host, port: options.port }, ...options.moreSeeds]
-  const { sentinelUsername: username, sentinelPassword: password, path = new NetworkPath({ seeds: sentinels, tls, trustsAnnounced: options.allowsForeignHosts }) } = options
-  const login = (username ?? password) === undefined ? credentials : { username, password: password ?? '' }
-  return new SentinelLink(link, new PrimaryFinder({ name: options.sentinel, sentinels, credentials: login, path }))
+  const { path = new NetworkPath({ seeds: sentinels, tls, trustsAnnounced: options.allowsForeignHosts }) } = options
+  return new SentinelLink(link, new PrimaryFinder({ name: options.sentinel, sentinels, credentials: sentinelLogin(options) ?? credentials, path }))
+}
+
+/** The sentinels' own login; undefined if they get that of the servers. */
+export function sentinelLogin({ sentinelUsername: username, sentinelPassword: password }: CliOptions): Credentials | undefined {
+  return (username ?? password) === undefined ? undefined : { username, password: password ?? '' }
 }
 
 /** With --trace every hop is printed to standard error, so that standard output holds only replies. */

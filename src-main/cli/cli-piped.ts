@@ -9,11 +9,12 @@ const SLOW_MS = 500
 
 /**
  * Runs the commands on standard input, one a line, until its end or `quit`. Errors do not stop it (repl in redis-cli.c).
- * @returns the exit code: 1 if a redirect was not followed or led to a node that did not answer, or if a batch of commands got no answer
+ * @returns the exit code: 1 if a command was not sent or got no answer, if a redirect was not followed, or if a transaction was left open
  */
 export async function runPiped(parts: CliParts): Promise<number> {
   await parts.conversation.connect()
   await runLines(parts)
+  if (parts.conversation.state.meansTransaction) parts.conversation.refuse('The input ends in the middle of a transaction. None of its commands has run.')
   return parts.conversation.hasLostTheWay ? 1 : 0
 }
 

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { asciiLower } from '../engine/ascii.ts'
 import { formatAddress } from '../explorer/address.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import type { NetworkPath } from '../explorer/connect/network-path.ts'
@@ -11,6 +12,7 @@ import { appDataFolder } from '../sandbox/app-data.ts'
 import { askPassword } from './ask-password.ts'
 import { BadArgument } from './cli-once.ts'
 import type { CliOptions } from './cli-options.ts'
+import { askSeed } from './cli-seed.ts'
 import type { CliIo } from './io.ts'
 
 const DIAL_LIMIT_MS = 5000
@@ -22,7 +24,7 @@ const DIAL_LIMIT_MS = 5000
  */
 export async function useSavedConnection(name: string, options: CliOptions, io: CliIo): Promise<void> {
   const profile = profileNamed(name, io)
-  refuseMisfits(name, options, options.sentinel ?? profile.sentinelGroup)
+  if ((options.sentinel ?? profile.sentinelGroup) !== undefined) refuseMisfits(name, options, options.sentinel ?? profile.sentinelGroup)
   const { tunnel, seeds, db = 0, trustsAnnounced } = profile
   const needsSshPassword = tunnel !== undefined && tunnel.keyFile === undefined && tunnel.useAgent !== true
   const sshPassword = needsSshPassword ? await askPassword(io, `Password of ${tunnel.username}@${tunnel.host}: `) : undefined
@@ -39,6 +41,18 @@ export async function useSavedConnection(name: string, options: CliOptions, io: 
   } catch (error) {
     throw error instanceof ConnectFailure ? new BadArgument(error.message, 'stderr') : error
   }
+  if (options.sentinel === undefined) await fitToSeed(name, options)
+}
+
+/** A connection without a group may lead to a cluster, to a server without cluster mode, or to sentinels: the app saves their group only when it opens it. */
+async function fitToSeed(name: string, options: CliOptions): Promise<void> {
+  const { mode, groups = [] } = (await askSeed(options)) ?? {}
+  if (mode === 'standalone') options.cluster = options.given.includes('-c')
+  if (mode === 'sentinel' && groups.length === 1) Object.assign(options, { sentinel: groups[0], cluster: false })
+  else if (mode === 'sentinel' && asciiLower(options.command[0]) !== 'sentinel') {
+    throw new BadArgument(`The saved connection '${name}' leads to sentinels. Say which primary is meant: --sentinel <name>. ${groups.length === 0 ? 'They name none.' : `There are: ${JSON.stringify(groups.toSorted())}`}`, 'stderr')
+  }
+  refuseMisfits(name, options, options.sentinel)
 }
 
 /** Options that would have no effect on this connection. */

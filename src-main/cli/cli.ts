@@ -50,6 +50,10 @@ async function run(options: CliOptions, io: CliIo): Promise<number> {
   if (options.askSentinelPassword) options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
   if (options.connection !== undefined) await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)
   if (options.addressOrder !== undefined) setDefaultResultOrder(options.addressOrder)
+  if (options.tool === 'eval' && options.cluster && options.connection === undefined && !options.given.includes('-c')) {
+    // Only a cluster redirects. Elsewhere a MOVED is the script's own reply, and the script has run.
+    options.cluster = (await (await import('./cli-seed.ts')).askSeed(options))?.mode !== 'standalone'
+  }
   if (options.tribSubcommand !== undefined) return (await import('./cli-cluster.ts')).runClusterManager(options.tribSubcommand, options, io)
   const format = replyFormat(options, io)
   const screen = cliScreen(io)

@@ -9,7 +9,7 @@ import { runTrib } from '../trib/command-line/run.ts'
 export function promptTrib(access: TribAccess, env: Readonly<Record<string, string | undefined>>): TribRunner {
   return async (args, dialog) => {
     const print = (line: string): void => dialog.print(colorLine(safeText(line)))
-    await runTrib(args, {
+    const exitCode = await runTrib(args, {
       restartNode: restartMember,
       print,
       problem: print,
@@ -23,7 +23,8 @@ export function promptTrib(access: TribAccess, env: Readonly<Record<string, stri
       },
       env,
       database: dialog.database,
-      access
+      access: { ...access, credentials: dialog.credentials ?? access.credentials }
     })
+    if (exitCode !== 0) dialog.onFailure?.()
   }
 }

@@ -221,7 +221,9 @@ export class ClusterClient {
   private async runOne(args: readonly Bytes[], listener: RedirectListener | undefined): Promise<TracedReply> {
     const keys = await this.keysForTrace(args)
     const slot = slotOfKeys(keys)
-    const run = new CommandRun(this.host, { args, keys, slot: slot === 'mixed' ? undefined : slot }, listener)
+    // At the target of a redirect no MULTI is open, so the command would run there by itself.
+    const host: RunHost = this.inTransaction ? { ...this.host, mode: 'direct' } : this.host
+    const run = new CommandRun(host, { args, keys, slot: slot === 'mixed' ? undefined : slot }, listener)
     return this.traced(run, async () => {
       const reply = await run.run({ ...this.firstTarget(slot), asking: false })
       this.noteTransaction(args, reply)

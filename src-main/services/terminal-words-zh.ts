@@ -13,6 +13,13 @@ export const CHINESE: TerminalWords = {
     '一条命令的所有键必须在同一个槽。请给它们相同的哈希标签，例如 {tag}:name：只对花括号内的部分计算哈希。',
   ],
   movedTo: (address) => `-> 主节点现在是 ${address}`,
+  withheld: {
+    multi: '未发送：它所属的 MULTI 没有生效（执行失败，或连接已断开）。请用 DISCARD 结束事务，然后重新开始。',
+    watch: '未发送：之前的 WATCH 没有生效（执行失败，或连接已断开）。请用 DISCARD 结束事务，然后重新开始。',
+    exec: '未发送。此事务中的命令都没有执行。',
+    login: '未发送：登录状态已随连接丢失。请用 AUTH 重新登录。',
+  },
+  redirectInTransaction: '没有跟随：事务只能在一个节点上进行，它的键必须在同一个槽。',
   stopped: {
     'too-many-hops': '不再继续跟随：重定向次数过多。',
     'redirect-loop': '不再继续跟随：各节点在互相指向。',

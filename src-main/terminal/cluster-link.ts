@@ -3,13 +3,14 @@ import type { Bytes } from '../engine/bytes.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
 import { sameAddress } from '../explorer/address.ts'
 import type { ClientAccess, ClusterClient, TracedReply } from '../explorer/cluster-client.ts'
-import { credentialsOf } from '../explorer/credentials.ts'
+import type { Credentials } from '../explorer/credentials.ts'
 import type { CommandTrace, NodeAddress } from '../explorer/hop-trace.ts'
 import { READ_ONLY_NOW } from '../explorer/node-connection.ts'
 import { type Request, SlotPipeline } from '../explorer/slot-pipeline.ts'
 import { LineConnection, streamOver } from './line-connection.ts'
 import type { FollowedRedirect, OpenedLink, TerminalLink } from './terminal-link.ts'
 import { ENGLISH, type TerminalWords } from './terminal-words.ts'
+import { hasRun, loginOf, protocolOf } from './typed-login.ts'
 
 export interface ClusterLinkOptions {
   /** The link owns the client and closes it. */
@@ -24,6 +25,8 @@ export class ClusterLink implements TerminalLink {
   private readonly options: ClusterLinkOptions
   private readonly client: ClusterClient
   private readonly line = new LineConnection()
+  /** The login to go back to after RESET. */
+  private readonly firstCredentials: Credentials | undefined
   private lastStopped: CommandTrace['stopped']
   /** The reply to CLUSTER SLOTS, once `sendMany` has needed it. */
   private slotsReply: RespValue | undefined
@@ -31,6 +34,7 @@ export class ClusterLink implements TerminalLink {
   constructor(options: ClusterLinkOptions) {
     this.options = options
     this.client = options.client
+    this.firstCredentials = options.client.access.credentials
   }
 
   get address(): NodeAddress {
@@ -39,6 +43,10 @@ export class ClusterLink implements TerminalLink {
 
   get isOpen(): boolean {
     return this.line.isOpen
+  }
+
+  get connectionNumber(): number {
+    return this.line.count
   }
 
   get access(): ClientAccess {
@@ -62,7 +70,7 @@ export class ClusterLink implements TerminalLink {
     const { reply, trace } = await this.sendFrom(this.client.current, args, onRedirect)
     this.lastStopped = trace.stopped
     this.options.onTrace?.(trace)
-    if (reply.type !== 'error') this.remember(args)
+    if (hasRun(reply)) this.remember(args)
     await this.adoptConnection()
     return reply
   }
@@ -152,17 +160,11 @@ export class ClusterLink implements TerminalLink {
     this.line.adopt(await this.client.currentConnection())
   }
 
-  /** Applies AUTH and HELLO to the connections that later redirects open. redis-cli forgets them there. */
+  /** Applies AUTH and HELLO to later connections, such as those that redirects open. redis-cli forgets them there. */
   private remember(args: readonly Bytes[]): void {
-    const [first = '', second = ''] = args
-    switch (asciiLower(first)) {
-      case 'auth':
-        this.client.setCredentials(credentialsOf(args))
-        return
-      case 'hello':
-        if (second === '2' || second === '3') this.client.setProtocol(second === '3' ? 3 : 2)
-        return
-      default:
-    }
+    const [login, protocol] = [loginOf(args), protocolOf(args)]
+    if (login !== undefined) this.client.setCredentials(login)
+    if (protocol !== undefined) this.client.setProtocol(protocol)
+    if (asciiLower(args[0]) === 'reset') this.client.setCredentials(this.firstCredentials)
   }
 }

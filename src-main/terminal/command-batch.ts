@@ -55,7 +55,7 @@ export class CommandBatch {
     if (line.kind !== 'command' || this.isOff) return false
     const { table, conversation: { state } } = this
     const { args } = line
-    const fits = table !== undefined && line.repeat === 1 && !state.inTransaction && state.target === 'node' && state.format.mode !== 'table' && isPlain(args, table)
+    const fits = table !== undefined && line.repeat === 1 && !state.meansTransaction && state.target === 'node' && state.format.mode !== 'table' && isPlain(args, table)
     const slot = fits ? slotOfKeys(table.keysOf(args) ?? []) : undefined
     if (typeof slot === 'number') this.requests.push({ commands: [args], slot, mayBundle: true })
     else if (asciiLower(args[0]) === 'auth') this.table = undefined
@@ -68,9 +68,9 @@ export class CommandBatch {
     for (let at = 0; at < all.length; ) {
       const requests = all.slice(at, at + this.size)
       const from = this.link.address
-      const { db, wantedDb } = this.conversation.state
+      const { db, wantedDb, isLoginLost } = this.conversation.state
       // A read-only connection checks each command by itself.
-      if (requests.length > 1 && this.link.access.path?.guard?.isOn !== true && db === wantedDb && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
+      if (requests.length > 1 && this.link.access.path?.guard?.isOn !== true && db === wantedDb && !isLoginLost && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
         const replyBytes = await this.show(requests, from)
         this.size = Math.max(2, Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))))
         at += requests.length

@@ -3,6 +3,7 @@ import { asciiLower } from '../engine/ascii.ts'
 import type { Bytes } from '../engine/bytes.ts'
 import { replyBytes } from '../engine/resp/reply-value.ts'
 import type { RespValue } from '../engine/resp/reply-value.ts'
+import { bytesFromText } from '../engine/text.ts'
 import { formatAddress, sameAddress } from '../explorer/address.ts'
 import { isKnownToLook } from '../explorer/connect/command-effect.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
@@ -14,9 +15,11 @@ import type { KnownDocs } from './known-docs.ts'
 import { formatPush, formatReply } from './reply-format.ts'
 import type { ReplyFormat } from './reply-format.ts'
 import { safeLine } from './screen-safety.ts'
-import { SessionState } from './session-state.ts'
+import { endsTransaction, SessionState } from './session-state.ts'
 import type { FollowedRedirect, TerminalLink } from './terminal-link.ts'
 import { formatTable } from './tables/reply-table.ts'
+import { ENGLISH, type TerminalWords } from './terminal-words.ts'
+import { loginOf } from './typed-login.ts'
 import { repliesWithText } from './verbatim-command.ts'
 
 /** Where a conversation prints. */
@@ -50,6 +53,7 @@ export interface ConversationOptions {
   readonly columns?: () => number
   /** If missing, they are loaded at the first `help`: that takes longer than most commands. */
   readonly docs?: KnownDocs
+  readonly words?: TerminalWords | undefined
 }
 
 const STREAM_COMMANDS = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'monitor'])
@@ -57,11 +61,6 @@ const STREAM_COMMANDS = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'monit
 /** Whether a command has endless replies. */
 export function isStreamCommand(args: readonly Bytes[]): boolean {
   return STREAM_COMMANDS.has(asciiLower(args[0]!))
-}
-
-function isLogin(args: readonly Bytes[]): boolean {
-  const [name, ...rest] = args.slice(0, 3).map((word) => asciiLower(word))
-  return name === 'auth' || (name === 'hello' && rest.includes('auth'))
 }
 
 export function redirectLine({ slot, to }: FollowedRedirect): Bytes {
@@ -80,11 +79,14 @@ export class Conversation {
   lastReplyFailed = false
   /** The error message of the last command; empty if it had none. */
   lastError = ''
-  /** Whether any command was redirected but got no answer at the end, or was kept from another database. */
+  /** Whether any command was not sent, got no answer, or ended in a redirect that was not followed. */
   hasLostTheWay = false
   readonly state: SessionState
   private readonly options: ConversationOptions
   private readonly link: TerminalLink
+  private readonly words: TerminalWords
+  /** The connection that has the open MULTI or WATCH. */
+  private tiedTo: number | undefined
   private docs: KnownDocs | undefined
   private aborted = false
   private endStream: (() => void) | undefined
@@ -95,6 +97,7 @@ export class Conversation {
   constructor(options: ConversationOptions) {
     this.options = options
     this.link = options.link
+    this.words = options.words ?? ENGLISH
     this.docs = options.docs
     this.state = new SessionState(options.format, options.db)
     if (options.showPushes === true) this.link.onPush((push) => this.showPush(push))
@@ -111,17 +114,19 @@ export class Conversation {
   get prompt(): string {
     if (!this.link.isOpen) return 'not connected> '
     const { host, port } = this.link.address
-    const { db, inTransaction, isSubscribed, target } = this.state
+    const { db, meansTransaction, isSubscribed, target } = this.state
     const place = host.startsWith('/') ? `redis ${host}` : `${host.includes(':') ? `[${host}]` : host}:${port}`
-    return `${place}${db === 0 ? '' : `[${db}]`}${inTransaction ? '(TX)' : ''}${isSubscribed ? '(subscribed mode)' : ''}${target === 'node' ? '' : `(${target})`}> `
+    return `${place}${db === 0 ? '' : `[${db}]`}${meansTransaction ? '(TX)' : ''}${isSubscribed ? '(subscribed mode)' : ''}${target === 'node' ? '' : `(${target})`}> `
   }
 
   /** Connects, and prints any problem unless `quiet`. @returns false when the connection failed */
   async connect(quiet = false, address?: NodeAddress): Promise<boolean> {
     if (address !== undefined) this.docs?.forget()
+    this.state.disconnected()
     try {
       const opened = await this.link.open(this.state.wantedDb, address)
       this.state.connected(opened.db)
+      if (opened.isLoginLost === true) this.state.isLoginLost = true
       for (const line of opened.problems) this.options.screen.problem(`${line}\n`)
       return true
     } catch (error) {
@@ -134,20 +139,34 @@ export class Conversation {
   async issue(args: readonly Bytes[], repeat = 1, intervalMs = 0): Promise<boolean> {
     this.aborted = false
     if (['help', '?'].includes(asciiLower(args[0]!))) return this.help(args.slice(1))
-    if (!this.link.isOpen && !(await this.connect())) return false
+    if (repeat === 0) return this.link.isOpen || this.connect()
     for (let done = 0; (repeat < 0 || done < repeat) && !this.isAborted(); done++) {
-      if (!this.maySend(args) || !(await this.once(args))) return false
+      if (!(await this.attempt(args))) return false
       if (intervalMs > 0) await this.pause(intervalMs)
     }
     return true
   }
 
-  /** After a refused SELECT the connection is in database 0, where redis-cli would go on. Here only commands without keys are sent. */
+  /**
+   * After a refused SELECT the connection is in database 0, and after a lost login it has another user. redis-cli would go on. Here
+   * only commands without keys are sent.
+   */
   maySend(args: readonly Bytes[]): boolean {
-    const { db, wantedDb } = this.state
-    if (db === wantedDb || isKnownToLook(args) || isStreamCommand(args)) return true
+    const { db, wantedDb, isLoginLost } = this.state
+    if (isKnownToLook(args) || isStreamCommand(args)) return true
+    if (isLoginLost) return this.refuse(this.words.withheld.login)
+    return db === wantedDb || this.refuse(`Not sent, because database ${wantedDb} is not selected. Log in, or choose a database with SELECT.`)
+  }
+
+  /** Notes that one of several nodes gave an error reply, or none. */
+  noteFailureBeside(kind: 'error' | 'unanswered'): void {
+    if (kind === 'unanswered' || this.options.failOnError === true) this.hasLostTheWay = true
+  }
+
+  /** Prints why something is not done. A script ends with exit code 1 then. */
+  refuse(reason: string): false {
     this.hasLostTheWay = true
-    this.options.screen.problem(`Not sent, because database ${wantedDb} is not selected. Log in, or choose a database with SELECT.\n`)
+    this.options.screen.problem(bytesFromText(`${reason}\n`))
     return false
   }
 
@@ -164,19 +183,79 @@ export class Conversation {
     this.endStream?.()
   }
 
+  /** Sends a command, over a new connection if needed, unless it would run without what the commands before it have set up. */
+  private async attempt(args: readonly Bytes[]): Promise<boolean> {
+    const { state, link } = this
+    if ((state.inTransaction || state.isWatching) && (!link.isOpen || link.connectionNumber !== this.tiedTo)) {
+      state.disconnected()
+      link.drop()
+    }
+    const name = asciiLower(args[0]!)
+    if (state.missing === 'multi' && name === 'reset' && endsTransaction(args)) state.noteWithheld(args)
+    if (state.missing === 'multi' || (state.missing === 'watch' && name === 'multi')) return this.withhold(args)
+    if (link.isOpen || (await this.connect())) return this.maySend(args) && this.once(args)
+    this.hasLostTheWay = true
+    state.noteUnanswered(args)
+    return false
+  }
+
+  /** Answers a command of a transaction that no server has. DISCARD succeeds: what it asks for has happened. */
+  private async withhold(args: readonly Bytes[]): Promise<boolean> {
+    const { state, link, words: { withheld } } = this
+    const reason = withheld[endsTransaction(args) ? 'exec' : state.missing!]
+    state.noteWithheld(args)
+    // Keys that are still watched must not guard the next transaction.
+    if (state.isWatching && state.missing === undefined) {
+      state.isWatching = false
+      link.drop()
+    }
+    return endsTransaction(args) && asciiLower(args[0]!) === 'discard' ? this.show(args, { type: 'simple', text: 'OK' }) : this.refuse(reason)
+  }
+
   private async once(args: readonly Bytes[]): Promise<boolean> {
     this.sentOnTo = undefined
     try {
       if (isStreamCommand(args)) return await this.follow(args)
       const reply = await this.link.send(args, (redirect) => this.redirected(redirect))
-      if (!(await this.show(args, reply))) return false
+      const move = this.moveOfTransaction(reply)
+      if (move !== undefined) return (await this.beginAt(move)) && (await this.once(args))
+      const { inTransaction, isWatching } = this.state
+      if (!inTransaction && !isWatching) this.tiedTo = this.link.connectionNumber
       this.state.note(args, reply)
-      if (isLogin(args)) await this.selectWanted()
+      if (!(await this.show(args, reply))) return false
+      if (loginOf(args) !== undefined && !inTransaction) await this.selectWanted()
       this.link.useDb(this.state.db)
       return true
     } catch (error) {
       return this.failed(args, error)
     }
+  }
+
+  /** A transaction may follow the MOVED of its first command: it leaves nothing behind. */
+  private moveOfTransaction(reply: RespValue): FollowedRedirect | undefined {
+    const { state: { inTransaction, isJustBegun, isWatching }, link } = this
+    if (!this.options.cluster || !inTransaction || !isJustBegun || isWatching || reply.type !== 'error') return undefined
+    const redirect = parseRedirect(reply.message, link.address.host)
+    return redirect?.kind === 'moved' && link.access.path?.isForeign(redirect.to) === false ? redirect : undefined
+  }
+
+  /** Sends MULTI again, at the target of a redirect. If that fails, the transaction is lost. */
+  private async beginAt(redirect: FollowedRedirect): Promise<boolean> {
+    const { state, link } = this
+    const from = link.address
+    this.redirected(redirect)
+    if (!(await this.connect(false, redirect.to))) {
+      this.tellUnreachable(redirect.to)
+      await this.connect(true, from)
+      return false
+    }
+    const begun = state.db === state.wantedDb && (await link.send(['MULTI'], () => undefined))
+    if (begun === false || begun.type === 'error') return this.refuse(this.words.withheld.multi)
+    this.tiedTo = link.connectionNumber
+    state.note(['MULTI'], begun)
+    state.missing = undefined
+    state.isJustBegun = false
+    return true
   }
 
   private async help(topic: readonly Bytes[]): Promise<boolean> {
@@ -190,6 +269,7 @@ export class Conversation {
   /** Prints the reply to a command. @returns false when it counts as a failure */
   async show(args: readonly Bytes[], reply: RespValue): Promise<boolean> {
     this.noteError(reply)
+    if (this.lastReplyFailed && this.isGuarded(args)) this.hasLostTheWay = true
     if (this.lastReplyFailed && this.options.failOnError === true) {
       this.options.screen.problem(`${this.lastError}\n`)
       return false
@@ -204,8 +284,14 @@ export class Conversation {
   /** Treats a redirect that was not followed as a failure: a script that uses -c must not take it for a value. */
   private async tellUnfollowed(args: readonly Bytes[]): Promise<false> {
     this.hasLostTheWay = true
-    this.options.screen.problem(`Error: ${[this.lastError, ...(await this.link.explainError(args, this.lastError))].join('. ')}\n`)
+    this.options.screen.problem(`Error: ${[this.lastError, ...(await this.explanationOf(args))].join('. ')}\n`)
     return false
+  }
+
+  /** Whether a read-only connection keeps this command from the server. */
+  private isGuarded(args: readonly Bytes[]): boolean {
+    const guard = this.link.access.path?.guard
+    return guard?.isOn === true && guard.refusal(this.link.address, args) !== undefined
   }
 
   private isRedirect(reply: RespValue): boolean {
@@ -213,7 +299,12 @@ export class Conversation {
   }
 
   private async explain(args: readonly Bytes[]): Promise<void> {
-    for (const line of await this.link.explainError(args, this.lastError)) this.options.screen.notice(`\x1b[90m${safeLine(line)}\x1b[0m\n`)
+    for (const line of await this.explanationOf(args)) this.options.screen.notice(`\x1b[90m${safeLine(line)}\x1b[0m\n`)
+  }
+
+  private async explanationOf(args: readonly Bytes[]): Promise<readonly string[]> {
+    const isKeptHere = this.options.cluster && this.state.inTransaction && this.isRedirect({ type: 'error', message: this.lastError })
+    return isKeptHere ? [this.words.redirectInTransaction] : this.link.explainError(args, this.lastError)
   }
 
   private noteError(reply: RespValue): void {
@@ -221,7 +312,7 @@ export class Conversation {
     this.lastError = reply.type === 'error' ? reply.message : ''
   }
 
-  /** Notes a followed redirect. It opened a new connection, so a transaction on the old one is gone. */
+  /** Notes a followed redirect. It opened a new connection, so a WATCH on the old one is gone. */
   private redirected(redirect: FollowedRedirect): void {
     this.state.connected(this.state.db)
     this.sentOnTo = redirect.to
@@ -244,8 +335,7 @@ export class Conversation {
       return this.follow(args)
     }
     if (end.kind === 'aborted') return this.connect()
-    if (end.kind === 'lost') screen.problem(`Error: ${end.detail}\n`)
-    return end.kind !== 'lost'
+    return end.kind !== 'lost' || this.refuse(`Error: ${end.detail}`)
   }
 
   private readStream(args: readonly Bytes[]): Promise<StreamEnd> {
@@ -292,8 +382,10 @@ export class Conversation {
 
   private async failed(args: readonly Bytes[], error: unknown): Promise<boolean> {
     if (!(error instanceof ConnectFailure)) throw error
+    this.state.noteUnanswered(args)
     if (this.aborted) return this.connect()
     if (asciiLower(args[0]!) === 'shutdown' && error.reason === 'lost') return true
+    this.hasLostTheWay = true
     this.options.screen.problem(`${connectFailureLine(error)}\n`)
     if (this.sentOnTo !== undefined && sameAddress(this.sentOnTo, error.address)) this.tellUnreachable(this.sentOnTo)
     this.link.drop()

@@ -7,6 +7,8 @@ import type { Request } from '../explorer/slot-pipeline.ts'
 
 /** The current connection of a terminal's link, and the listeners that stay when it is replaced. */
 export class LineConnection {
+  /** How many connections it has had. */
+  count = 0
   private current: NodeConnection | undefined
   private pushListener: ((push: RespValue) => void) | undefined
   private lostListener: ((failure: ConnectFailure) => void) | undefined
@@ -25,6 +27,7 @@ export class LineConnection {
     if (connection === this.current) return
     connection.setPushListener(this.pushListener)
     this.current = connection
+    this.count++
     connection.onClosed((failure) => {
       if (this.current === connection) this.lostListener?.(failure)
     })

@@ -50,6 +50,8 @@ const ALWAYS_HERE = new Set(['help', '?'])
 /** What a line may be while messages come in. Others are ignored then. */
 const DURING_STREAM = new Set<LineCommand['kind']>(['say', 'quit', 'command'])
 
+const OPEN_TRANSACTION = 'A transaction is open on this connection; finish it with EXEC or DISCARD first.'
+
 /** Runs parsed lines, one at a time. */
 export class LineRunner {
   private readonly options: LineRunnerOptions
@@ -76,7 +78,9 @@ export class LineRunner {
         state.hintsShown = command.shown
         return
       case 'mode': case 'target': return state.prefer(command)
-      case 'connect': return this.during('command', () => conversation.connect(false, { host: command.host, port: command.port }))
+      case 'connect':
+        state.isLoginLost = false
+        return this.during('command', () => conversation.connect(false, { host: command.host, port: command.port }))
       case 'command': return this.runCommand(command.args, command.repeat)
       case 'several': return this.during('several', () => this.runAtSeveral(command.target, command.args))
       case 'trib': return this.during('trib', () => this.runTrib(command.args))
@@ -115,11 +119,14 @@ export class LineRunner {
 
   private async runAtSeveral(target: Target, args: readonly Bytes[]): Promise<void> {
     const { screen, reader, onAnswers } = this.options
-    const refusal = this.state.inTransaction ? 'A transaction is open on this connection; finish it with EXEC or DISCARD first.' : notForSeveral(args)
-    if (refusal !== undefined) return this.tell(refusal)
+    const refusal = this.state.meansTransaction ? OPEN_TRANSACTION : notForSeveral(args)
+    if (refusal !== undefined) return void this.conversation.refuse(refusal)
     const answers = await this.stoppable((signal) => this.askSeveral(target, args, signal))
     if (answers === 'stopped') return this.giveUpWaiting()
-    if (answers === undefined) return
+    if (answers === undefined) {
+      this.conversation.hasLostTheWay = true
+      return
+    }
     const columns = reader.columns?.()
     const width = onAnswers === undefined || columns === undefined ? columns : Math.min(columns, COLUMNS_BESIDE)
     for (const line of answerLines(answers, width)) screen.notice(`${line}\n`)
@@ -133,9 +140,9 @@ export class LineRunner {
       if (!this.conversation.maySend(args)) return undefined
       const nodes = await listTargetNodes(link, target)
       if (!(await this.isConfirmed(args, nodes.length)) || signal.aborted) return undefined
-      return await broadcast(link, nodes, target, args)
+      return await broadcast(link, nodes, target, args, (kind) => this.conversation.noteFailureBeside(kind))
     } catch (error) {
-      if (error instanceof BroadcastRefusal) screen.notice(`${error.message}\n`)
+      if (error instanceof BroadcastRefusal) this.conversation.refuse(error.message)
       else if (error instanceof ConnectFailure) screen.problem(`${connectFailureLine(error)}\n`)
       else throw error
       return undefined
@@ -151,7 +158,8 @@ export class LineRunner {
   }
 
   private async runTrib(args: readonly string[]): Promise<void> {
-    const { trib, screen, reader } = this.options
+    const { trib, link, screen, reader } = this.options
+    if (this.state.meansTransaction) return void this.conversation.refuse(OPEN_TRANSACTION)
     if (trib === undefined) return this.tell('trib is not available here; use slotscope trib.')
     this.stop = new AbortController()
     const { signal } = this.stop
@@ -160,6 +168,8 @@ export class LineRunner {
       await trib(args, {
         signal,
         database: this.state.wantedDb,
+        credentials: link.access.credentials,
+        onFailure: () => void (this.conversation.hasLostTheWay = true),
         print: (line) => screen.notice(`${line}\n`),
         progress: (progress) => reader.progress?.(progress),
         ask: async (question) => (signal.aborted ? undefined : reader.ask?.(question))

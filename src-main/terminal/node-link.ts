@@ -4,13 +4,14 @@ import type { RespValue } from '../engine/resp/reply-value.ts'
 import type { ClientAccess } from '../explorer/cluster-client.ts'
 import { ConnectFailure } from '../explorer/connect-failure.ts'
 import { NetworkPath } from '../explorer/connect/network-path.ts'
-import { authCommand, credentialsOf } from '../explorer/credentials.ts'
+import { authCommand } from '../explorer/credentials.ts'
 import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { NodeConnection } from '../explorer/node-connection.ts'
 import type { Request } from '../explorer/slot-pipeline.ts'
 import { LineConnection, streamOver } from './line-connection.ts'
 import type { OpenedLink, TerminalLink } from './terminal-link.ts'
+import { hasRun, loginOf, protocolOf } from './typed-login.ts'
 
 export interface NodeLinkOptions {
   readonly address: NodeAddress
@@ -27,8 +28,9 @@ export class NodeLink implements TerminalLink {
   address: NodeAddress
   private readonly options: NodeLinkOptions
   private readonly line = new LineConnection()
-  /** From an AUTH that the user typed for the current server. */
+  /** From an AUTH or HELLO that the user typed for the current server. A new connection to it gets them too. */
   private typedCredentials: Credentials | undefined
+  private typedProtocol: 2 | 3 | undefined
   /** For the connections of `sendBeside`. */
   private db = 0
 
@@ -41,14 +43,18 @@ export class NodeLink implements TerminalLink {
     return this.line.isOpen
   }
 
+  get connectionNumber(): number {
+    return this.line.count
+  }
+
   get access(): ClientAccess {
     const { credentials, tls, connectTimeoutMs, followForeignHosts } = this.options
     return { seed: this.address, credentials: this.typedCredentials ?? credentials, tls, connectTimeoutMs, followForeignHosts }
   }
 
-  async open(db: number, address?: NodeAddress): Promise<OpenedLink> {
+  async open(db: number, address?: NodeAddress, isSuccessor = false): Promise<OpenedLink> {
     this.drop()
-    this.typedCredentials = undefined
+    if (address !== undefined && !isSuccessor) this.forgetTyped()
     if (address !== undefined) this.address = address
     const { tls, connectTimeoutMs } = this.options
     this.line.adopt(await NodeConnection.open({ address: this.address, tls, connectTimeoutMs }))
@@ -59,7 +65,10 @@ export class NodeLink implements TerminalLink {
 
   async send(args: readonly Bytes[]): Promise<RespValue> {
     const reply = await this.ask(args)
-    if (reply.type !== 'error' && asciiLower(args[0]) === 'auth') this.typedCredentials = credentialsOf(args)
+    if (!hasRun(reply)) return reply
+    if (asciiLower(args[0]) === 'reset') this.forgetTyped()
+    this.typedCredentials = loginOf(args) ?? this.typedCredentials
+    this.typedProtocol = protocolOf(args) ?? this.typedProtocol
     return reply
   }
 
@@ -119,18 +128,22 @@ export class NodeLink implements TerminalLink {
     this.drop()
   }
 
+  private forgetTyped(): void {
+    this.typedCredentials = this.typedProtocol = undefined
+  }
+
   private closed(): ConnectFailure {
     return new ConnectFailure('lost', this.address, 'Connection closed')
   }
 
   /** Sends AUTH, SELECT and HELLO, in redis-cli's order. Stops at the first refusal, but keeps the connection (cliConnect). */
   private async greet(db: number): Promise<OpenedLink> {
-    const auth = authCommand(this.options.credentials)
+    const auth = authCommand(this.access.credentials)
     const authError = auth === undefined ? undefined : await this.refusalOf(auth)
-    if (authError !== undefined) return { db: 0, problems: [`AUTH failed: ${authError}`] }
+    if (authError !== undefined) return { db: 0, problems: [`AUTH failed: ${authError}`], ...(this.typedCredentials && { isLoginLost: true }) }
     const selectError = db === 0 ? undefined : await this.refusalOf(['SELECT', String(db)])
     if (selectError !== undefined) return { db: 0, problems: [`SELECT ${db} failed: ${selectError}`] }
-    const helloError = this.options.protocol === undefined || this.options.protocol === 2 ? undefined : await this.refusalOf(['HELLO', '3'])
+    const helloError = (this.typedProtocol ?? this.options.protocol ?? 2) === 2 ? undefined : await this.refusalOf(['HELLO', '3'])
     return { db, problems: helloError === undefined ? [] : [`HELLO 3 failed: ${helloError}`] }
   }
 

@@ -46,6 +46,10 @@ export class SentinelLink implements TerminalLink {
     return this.inner.isOpen
   }
 
+  get connectionNumber(): number {
+    return this.inner.connectionNumber
+  }
+
   get access(): ClientAccess {
     return this.inner.access
   }
@@ -145,7 +149,7 @@ export class SentinelLink implements TerminalLink {
       const primary = await this.finder.find()
       this.movedTo = undefined
       try {
-        const opened = await this.inner.open(this.db, primary)
+        const opened = await this.inner.open(this.db, primary, true)
         await this.refuseUnrelated(primary)
         if (opened.problems.length > 0 || (await this.isPrimary()) || performance.now() > giveUpAt) return opened
       } catch (error) {

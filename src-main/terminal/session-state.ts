@@ -5,6 +5,7 @@ import type { Target } from './broadcast/node-roll.ts'
 import type { LineCommand } from './line-command.ts'
 import type { ReplyFormat } from './reply-format.ts'
 import type { TerminalState } from './terminal-state.ts'
+import { loginOf } from './typed-login.ts'
 
 /** What a terminal remembers from one line to the next. */
 export class SessionState {
@@ -22,12 +23,26 @@ export class SessionState {
   db = 0
   /** The database the user wants. It is selected again after a reconnect. */
   wantedDb: number
+  /** Whether the connection has an open MULTI. */
   inTransaction = false
+  /** Whether nothing has been sent since that MULTI. */
+  isJustBegun = false
+  /** Whether the connection watches keys. */
+  isWatching = false
+  /** What the user relies on, but the connection lacks: it was refused, got no answer, or ended with an earlier connection. */
+  missing: 'multi' | 'watch' | undefined
+  /** Whether the connection may have another user than the one that was typed. */
+  isLoginLost = false
   private dbBeforeMulti = 0
 
   constructor(format: ReplyFormat, wantedDb = 0) {
     this.format = format
     this.wantedDb = wantedDb
+  }
+
+  /** Whether the user is between MULTI and EXEC, whatever has become of the connection. */
+  get meansTransaction(): boolean {
+    return this.inTransaction || this.missing === 'multi'
   }
 
   /** Sets the format or the target that the user prefers from now on. */
@@ -38,19 +53,54 @@ export class SessionState {
 
   /** Resets the state for a new connection, which is in database `db`. */
   connected(db: number): void {
+    this.disconnected()
     this.db = db
-    this.inTransaction = false
+  }
+
+  /** Notes that the connection has ended, and with it MULTI and WATCH. */
+  disconnected(): void {
+    const missing = this.inTransaction ? 'multi' : (this.missing ?? (this.isWatching ? 'watch' : undefined))
+    if (this.inTransaction) this.end(true)
+    this.isWatching = false
+    this.missing = missing
+  }
+
+  /** Notes a command that got no answer. The commands after it must not run as if it had never been given. */
+  noteUnanswered(args: readonly Bytes[]): void {
+    this.disconnected()
+    if (this.missing === 'multi') return this.noteWithheld(args)
+    if (asciiLower(args[0]!) === 'select' && args.length === 2 && /^\d{1,9}$/.test(args[1]!)) this.wantedDb = Number(args[1])
+    if (loginOf(args) !== undefined) this.isLoginLost = true
+    this.noteWithheld(args)
+  }
+
+  /** Notes a command that did not reach the server, or was refused there. */
+  noteWithheld(args: readonly Bytes[]): void {
+    const name = asciiLower(args[0]!)
+    if (this.inTransaction) return
+    if (name === 'watch' && args.length > 1) this.missing ??= 'watch'
+    else if (name === 'multi' && args.length === 1) this.missing = 'multi'
+    else if (this.missing === 'multi' && endsTransaction(args)) this.missing = undefined
   }
 
   /** Updates the database and the transaction from a command and its reply. Source: redis-cli.c, cliSendCommand. */
   note(args: readonly Bytes[], reply: RespValue): void {
     const failed = reply.type === 'error'
+    this.isJustBegun = false
+    if (failed) this.noteWithheld(args)
+    else if (loginOf(args) !== undefined) this.isLoginLost = false
     switch (asciiLower(args[0]!)) {
       case 'select':
         if (args.length === 2 && !failed) this.db = this.wantedDb = Number.parseInt(args[1]!, 10) || 0
         return
       case 'multi':
         if (args.length === 1 && !failed) this.begin()
+        return
+      case 'watch':
+        if (!failed && !this.inTransaction) this.isWatching = true
+        return
+      case 'unwatch':
+        if (!failed && !this.inTransaction) this.end(false)
         return
       case 'exec':
         if (args.length === 1 && this.inTransaction) this.end(failed || reply.type === 'nil')
@@ -66,18 +116,24 @@ export class SessionState {
   }
 
   private begin(): void {
-    this.inTransaction = true
+    this.inTransaction = this.isJustBegun = true
     this.dbBeforeMulti = this.db
   }
 
   /** Ends the transaction. If it did not run, a SELECT queued in it did not happen either. */
   private end(undone: boolean): void {
-    this.inTransaction = false
+    this.inTransaction = this.isWatching = false
+    this.missing = undefined
     if (undone) this.db = this.wantedDb = this.dbBeforeMulti
   }
 
   private reset(): void {
-    this.inTransaction = false
+    this.end(false)
+    this.isLoginLost = false
     this.db = this.wantedDb = 0
   }
+}
+
+export function endsTransaction(args: readonly Bytes[]): boolean {
+  return args.length === 1 && ['exec', 'discard', 'reset'].includes(asciiLower(args[0]!))
 }

@@ -71,7 +71,7 @@ export class TerminalSession {
     this.docs = new KnownDocs(this.link)
     this.conversation = new Conversation({
       link: this.link, screen, docs: this.docs, format: options.format ?? STANDARD_FORMAT, interactive: true, columns,
-      cluster: options.cluster ?? options.client !== undefined, explain: true, typesOverStream: true,
+      cluster: options.cluster ?? options.client !== undefined, explain: true, typesOverStream: true, words: options.words,
       showPushes: options.showPushes ?? true, ...(options.db === undefined ? {} : { db: options.db })
     })
     this.state = this.conversation.state

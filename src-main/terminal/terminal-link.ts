@@ -14,6 +14,8 @@ export interface FollowedRedirect {
 export interface OpenedLink {
   readonly db: number
   readonly problems: readonly string[]
+  /** The login that the user typed earlier was refused now. */
+  readonly isLoginLost?: boolean
 }
 
 /**
@@ -24,10 +26,16 @@ export interface TerminalLink {
   /** The current node, or the one to connect to next. */
   readonly address: NodeAddress
   readonly isOpen: boolean
+  /** Changes whenever the connection is replaced, also if the link does that by itself. MULTI and WATCH end then. */
+  readonly connectionNumber: number
   /** How tools such as --scan make connections of their own. */
   readonly access: ClientAccess
-  /** Opens a new connection, to `address` if given, and selects database `db`. It is usable even if there are `problems`. @throws ConnectFailure */
-  open(db: number, address?: NodeAddress): Promise<OpenedLink>
+  /**
+   * Opens a new connection, to `address` if given, and selects database `db`. It is usable even if there are `problems`.
+   * @param isSuccessor the server at `address` has taken the place of the current one, so a typed login holds there too
+   * @throws ConnectFailure
+   */
+  open(db: number, address?: NodeAddress, isSuccessor?: boolean): Promise<OpenedLink>
   /** Sends a command. If the link follows redirects, calls `onRedirect` for each before the reply. @throws ConnectFailure */
   send(args: readonly Bytes[], onRedirect: (redirect: FollowedRedirect) => void): Promise<RespValue>
   /**

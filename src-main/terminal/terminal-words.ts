@@ -10,6 +10,10 @@ export interface TerminalWords {
   crossSlot(keys: readonly Bytes[]): readonly string[]
   /** After a failover: the address of the new primary. */
   movedTo(address: string): string
+  /** Why a command was not sent: it would have run without the MULTI, WATCH or login that came before it. */
+  readonly withheld: Readonly<Record<'multi' | 'watch' | 'exec' | 'login', string>>
+  /** Why a redirect is not followed between MULTI and EXEC. */
+  readonly redirectInTransaction: string
   /** Why a redirect was not followed, so that the user sees the MOVED or ASK error itself. */
   readonly stopped: Readonly<Record<NonNullable<CommandTrace['stopped']>, string>>
 }
@@ -18,6 +22,13 @@ export const ENGLISH: TerminalWords = {
   sendToSeveral: (command, nodeCount, db) => `${command} may change ${db === 0 ? '' : `database ${db} of `}${nodeCount === 1 ? 'this node' : `these ${nodeCount} nodes`}. Send it? (y/N) `,
   crossSlot: explainCrossSlot,
   movedTo: (address) => `-> The primary is now ${address}`,
+  withheld: {
+    multi: 'Not sent, because its MULTI is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
+    watch: 'Not sent, because the WATCH before it is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
+    exec: 'Not sent. No command of this transaction has run.',
+    login: 'Not sent, because the login was lost with its connection. Log in again with AUTH.',
+  },
+  redirectInTransaction: 'Not followed: a transaction stays on one node, and its keys must be in one slot.',
   stopped: {
     'too-many-hops': 'Not followed any further: too many redirects.',
     'redirect-loop': 'Not followed any further: the nodes redirect to each other in a loop.',

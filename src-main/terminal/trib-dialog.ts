@@ -1,3 +1,4 @@
+import type { Credentials } from '../explorer/credentials.ts'
 import type { Progress } from '../trib/api.ts'
 
 /** What a trib subcommand can use when it runs in a terminal session. */
@@ -10,6 +11,10 @@ export interface TribDialog {
   ask(question: string): Promise<string | undefined>
   /** The database of the prompt. */
   readonly database?: number | undefined
+  /** The login of the prompt, which the user may have changed with AUTH. */
+  readonly credentials?: Credentials | undefined
+  /** Called if the subcommand ends with another exit code than 0. */
+  readonly onFailure?: () => void
   /** Aborted by Ctrl-C. The subcommand then stops at the next safe point. */
   readonly signal: AbortSignal
 }

@@ -22,6 +22,9 @@ const ANSWER_TIMEOUT_MS = 30_000
 const MAX_ROWS = 2000
 const MAX_CELL_LENGTH = 2000
 
+/** Is told of each node that gave an error reply, or none. */
+type FailureListener = (kind: 'error' | 'unanswered') => void
+
 /** A command could not be sent to several nodes. The message says why. */
 export class BroadcastRefusal extends Error {
   override readonly name = 'BroadcastRefusal'
@@ -38,19 +41,21 @@ export async function listTargetNodes(link: TerminalLink, target: Target): Promi
 }
 
 /** Sends a command to all `nodes` and compares the answers. For a node that cannot be reached, the reason is its answer. */
-export async function broadcast(link: TerminalLink, nodes: readonly TargetNode[], target: Target, args: readonly Bytes[]): Promise<Answers> {
-  const facts = await inTurns(nodes, AT_ONCE, (node) => answerOf(link, node, args))
+export async function broadcast(link: TerminalLink, nodes: readonly TargetNode[], target: Target, args: readonly Bytes[], onFailure?: FailureListener): Promise<Answers> {
+  const facts = await inTurns(nodes, AT_ONCE, (node) => answerOf(link, node, args, onFailure))
   const rows = compareFacts(facts)
   const shown = rows.slice(0, MAX_ROWS).map((row) => ({ ...row, cells: row.cells.map(cut) }))
   return { command: safeLine(args.map(textFromBytes).join(' ')).slice(0, MAX_CELL_LENGTH), target, nodes, rows: shown, cutRowCount: rows.length - shown.length }
 }
 
-async function answerOf(link: TerminalLink, { host, port }: TargetNode, args: readonly Bytes[]): Promise<Fact[]> {
+async function answerOf(link: TerminalLink, { host, port }: TargetNode, args: readonly Bytes[], onFailure: FailureListener | undefined): Promise<Fact[]> {
   try {
     const reply: RespValue = await link.sendBeside({ host, port }, args, ANSWER_TIMEOUT_MS)
+    if (reply.type === 'error') onFailure?.('error')
     return factsOf(args, reply)
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
+    onFailure?.('unanswered')
     return [{ label: '', value: safeLine(connectFailureLine(error)) }]
   }
 }
