@@ -64,6 +64,8 @@ export interface Server extends Settings {
   readonly stateFile: StoredPath | undefined
   /** Where it saves its keys. */
   readonly dataFile: StoredPath | undefined
+  /** Its snapshot, also if it saves none or loads an append-only file. */
+  readonly snapshotFile: StoredPath | undefined
 }
 
 export interface Login {

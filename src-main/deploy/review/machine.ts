@@ -35,6 +35,8 @@ export interface MachineSetup {
   /** Whether somebody can type into it. */
   readonly isInteractive: boolean
   readonly programs: Programs
+  /** Whether the nodes already form a cluster, so that a create command fails. */
+  readonly isClusterFormed?: boolean
 }
 
 /** A container, or the user's machine while one script runs: what its commands would start. */
@@ -52,6 +54,10 @@ export class Machine implements System {
   probed: readonly Server[] | undefined
   /** The first script that may have stopped before the present command. */
   #stoppedScript: string | undefined
+  /** How often it has come to a point that it may not get beyond. */
+  stopCount = 0
+  /** Whether it surely comes to a create command. */
+  creates = false
   /** Whether it starts a server or gives one its role. */
   isInvolved = false
   /** Whether it sends a server a command that changes it. */
@@ -68,9 +74,24 @@ export class Machine implements System {
 
   /** Reads a command. @param caller the command that runs it, for one that is not the first */
   follow(words: readonly string[], caller?: Call): Status {
-    const { environment, folder, hasOtherVariables, hostname } = this.setup
-    const scope = caller?.files === this.files ? caller.scope.copy() : new Scope(new Map([['HOSTNAME', hostname], ...environment]), folder, hasOtherVariables)
+    const scope = caller?.files === this.files ? caller.scope.copy() : this.#firstScope()
     return new ScriptReader(this, scope, caller?.depth).start(words, caller ?? topContext(this))
+  }
+
+  #firstScope(): Scope {
+    const { environment, folder, hasOtherVariables, hostname } = this.setup
+    return new Scope(new Map([['HOSTNAME', hostname], ...environment]), folder, hasOtherVariables)
+  }
+
+  /** Whether the program is a script that only a shell can start: the kernel wants `#!` as its first bytes. */
+  needsShell(program: string): boolean {
+    const path = new ScriptReader(this, this.#firstScope()).scriptAt(program)
+    const file = path === undefined ? undefined : this.files.read(path)
+    return file !== undefined && (file.hasMark === true || !/^(#!|⟦|.ELF|$)/.test(file.text))
+  }
+
+  get hasSureFailure(): boolean {
+    return this.creates && this.setup.isClusterFormed === true
   }
 
   get isExport(): boolean {
@@ -124,6 +145,7 @@ export class Machine implements System {
 
   mayStop(script: string): void {
     this.#stoppedScript ??= script
+    this.stopCount++
   }
 
   get hasMaybeStopped(): boolean {

@@ -73,6 +73,10 @@ it('lists the steps of an export that has lost its checksums', () => {
   expect(found({ 'a.yaml': exported('kubernetes')['redis-cluster.yaml']!.replace(/# Checksum.*/, '') }).join()).toMatch(/run-time-step [^ ]* readinessProbe/)
 })
 
+it('warns of an export whose pods have lost their maxmemory', () => {
+  expect(found(edited(exported('kubernetes'), 'redis-cluster.yaml', /maxmemory \w+/, 'maxmemory 0'))).toEqual([expect.stringMatching(/^no-maxmemory /)])
+})
+
 it('finds a volume claim without a size', () => {
   expect(found(edited(exported('kubernetes'), 'redis-cluster.yaml', 'storage: 10Gi', 'storage: 10'))).not.toEqual([])
   expect(found(edited(exported('kubernetes'), 'redis-cluster.yaml', 'storage: 10Gi', 'size: 10Gi'))).toContain('refused-manifest redis-cluster-shard-0 volumeClaimTemplates: resources.requests.storage')

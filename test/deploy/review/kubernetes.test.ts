@@ -68,11 +68,11 @@ it.each<[string, string, string[]]>([
   [', { name: data, mountPath: /data }', '', [`state-not-kept ${PODS} nodes.conf`]],
   ['tcpSocket: { port: 7000', 'httpGet: { port: 7000', [`http-probe ${PODS} 7000`]],
   ['mountPath: /data }', 'mountPath: /data, readOnly: true }', [`read-only-data ${PODS} /data/nodes.conf`]],
-  ['readinessProbe:', 'resources: { requests: { memory: 2Gi }, limits: { memory: 1500Mi } }\n          readinessProbe:', [`refused-manifest ${PODS} resources.requests.memory > limits`]],
+  ['readinessProbe:', 'resources: { requests: { memory: 2Gi }, limits: { memory: 1500Mi } }\n          readinessProbe:', [`refused-manifest ${PODS} resources.requests.memory > limits`, `no-maxmemory ${PODS} 1500 MiB`]],
   ['readinessProbe:', 'securityContext: { runAsNonRoot: true }\n          readinessProbe:', [`refused-manifest ${PODS} securityContext.runAsUser`]],
   ['metadata: { name: conf }', 'metadata: { name: conf, namespace: other }', ['unknown-value conf metadata.namespace: other ≠ default']],
   [', targetPort: 7000', ', targetPort: 7000, protocol: UDP', ['service-without-pods clients targetPort ≠ 7000']],
-  ['      restartPolicy: OnFailure\n', '', ['refused-manifest create restartPolicy']],
+  ['      restartPolicy: OnFailure\n', '', ['refused-manifest create restartPolicy', 'create-repeats create']],
   ['fieldRef: { fieldPath: status.podIP } } }', 'fieldRef: { fieldPath: status.podIP } } }, { name: B, valueFrom: { configMapKeyRef: { name: conf, key: b } } }', [`refused-manifest ${PODS} configMapKeyRef: b`]],
   ['      volumes:', '      hostNetwork: true\n      volumes:', ['unread-part cache spec.hostNetwork: true']],
   ['      volumes:', '      dnsPolicy: None\n      volumes:', ['unread-part cache spec.dnsPolicy: None']],
@@ -98,4 +98,35 @@ it('finds a script that needs a missing variable only at the second start', () =
   const script = 'start.sh: "#!/bin/sh\\nif [ -f /data/nodes.conf ]; then [ -n \\"$NAME\\" ] || exit 1; fi\\nexec'
   const startingWith = (name: string): string[] => found(edited(good, 'cache.yaml', 'start.sh: "#!/bin/sh\\nexec', script.replace('NAME', name)))
   expect([startingWith('IP'), startingWith('POD_IP')]).toEqual([[], [`fails-second-start ${PODS}`]])
+})
+
+it.each<[string, string, string[]]>([
+  ['#!/bin/sh\\n', '', [`no-interpreter ${PODS} /conf/start.sh`]],
+  ['#!/bin/sh\\n', '\\n#!/bin/sh\\n', [`no-interpreter ${PODS} /conf/start.sh`]],
+  ['readinessProbe:', 'resources: { limits: { memory: 1Gi } }\n          readinessProbe:', [`no-maxmemory ${PODS} 1024 MiB`]],
+  ['$(IP)]', '$(IP), --maxmemory, "0"]\n          resources: { limits: { memory: 1Gi } }', [`no-maxmemory ${PODS} 1024 MiB`]],
+  ['$(IP)]', '$(IP), --maxmemory, 500mb]\n          resources: { limits: { memory: 1Gi } }', []],
+  ['apiVersion: batch/v1\nkind: Job\nmetadata: { name: create }\nspec:\n  template:\n    spec:\n      restartPolicy: OnFailure', 'apiVersion: v1\nkind: Pod\nmetadata: { name: create }\nspec:', ['create-repeats create']],
+])('%j becomes %j', (from, to, findings) => expect(found(edited(good, 'cache.yaml', from, to))).toEqual(findings))
+
+it('takes a script without #! that a shell starts', () => {
+  expect(found(edited(edited(good, 'cache.yaml', '#!/bin/sh\\n', ''), 'cache.yaml', 'command: [/conf', 'command: [sh, /conf'))).toEqual([])
+})
+
+it.each<[string, string, string[]]>([
+  ['', '', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
+  ['--appendonly yes', '--appendonly yes', ['same-data-file main,copy-1,copy-2 keys/appendonly.aof']],
+  ['', '--appendonly yes --appendfilename $HOSTNAME.aof', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
+  ['--appendonly yes', '--save ""', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
+  ['', '--dbfilename $HOSTNAME.rdb', []],
+])('pods with one claim, a primary with %j and replicas with %j', (ofPrimary, ofReplicas, findings) => {
+  const workload = (name: string, count: number, options: string): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name} }\nspec: { replicas: ${count}, selector: { matchLabels: { app: ${name} } }, template: { metadata: { labels: { app: ${name} } }, spec: {
+    volumes: [{ name: data, persistentVolumeClaim: { claimName: keys } }], containers: [{ name: redis, image: "redis:7.2", command: [sh, -c, 'redis-server ${options}'], volumeMounts: [{ name: data, mountPath: /data }] }] } } }\n---\n`
+  const service = 'apiVersion: v1\nkind: Service\nmetadata: { name: main }\nspec: { selector: { app: main }, ports: [{ port: 6379 }] }'
+  expect(found({ 'all.yaml': workload('main', 1, ofPrimary) + workload('copy', 2, `--replicaof main 6379 ${ofReplicas}`) + service })).toEqual(findings)
+})
+
+it('finds volumes that are one folder', () => {
+  const withVolumes = (...paths: string[]): string[] => found({ ...good, 'volumes.yaml': paths.map((path, at) => `apiVersion: v1\nkind: PersistentVolume\nmetadata: { name: pv${at} }\nspec: { nfs: { server: nas, path: ${path} } }`).join('\n---\n') })
+  expect([withVolumes('/a', '/b', '/c'), withVolumes('/a', '/b', '/a')]).toEqual([[], ['same-volume-folder pv0,pv2 nas:/a']])
 })

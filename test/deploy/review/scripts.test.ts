@@ -167,3 +167,31 @@ it('shows no password', () => {
   const review = reviewOf({ 'redis.conf': 'port 1\nrequirepass hunter2 x\nuser a on >hunter2 hunter2\nmasterauth "hunter2\n' })
   expect([review.findings.length, JSON.stringify(review).includes('hunter2')]).toEqual([3, false])
 })
+
+it.each<[string, string[]]>([
+  ['entrypoint: /in/go.sh', ['no-interpreter a /in/go.sh', 'standalone a']],
+  ['entrypoint: /in/go.sh, init: true', ['standalone a']],
+  ['command: /in/go.sh', ['standalone a']],
+  ['healthcheck: { test: [CMD, /in/go.sh] }', ['standalone a', 'unread-part a healthcheck: #!']],
+])('a script without #! as %s', (fields, findings) => {
+  const script = fields.startsWith('healthcheck') ? 'redis-cli ping' : 'exec redis-server'
+  expect(found({ 'compose.yaml': `services: { a: { image: "redis:7.2", ${fields}, volumes: [".:/in"] } }`, 'go.sh': script })).toEqual(findings)
+})
+
+it('follows the processes of a Procfile, which share a folder', () => {
+  const folder = { 'Procfile': 'main: redis-server main.conf\ncopy: redis-server --port 2 --replicaof 127.0.0.1 1\n', 'main.conf': 'port 1' }
+  expect(found(folder)).toEqual(['same-data-file main.conf,Procfile dump.rdb'])
+})
+
+it('does not take an image for the Dockerfile that another service builds', () => {
+  expect(found({
+    'compose.yaml': 'main: { image: "redis:7.2" }\ncopy: { image: "redis:7.2", command: --replicaof main 6379 }\nwatch: { build: . }\ntools: { image: acme/redis, command: tail -f /dev/null }',
+    'Dockerfile': 'FROM redis:6.0\nCOPY sentinel.conf /\nENTRYPOINT ["redis-sentinel", "/sentinel.conf"]',
+    'sentinel.conf': 'sentinel monitor m main 6379 2',
+  })).toEqual(['quorum-too-high watch 2 > 1', 'old-compose compose.yaml'])
+})
+
+it('only warns of a missing masterauth where all nodes may become primaries', () => {
+  const nodes = (count: number): string[] => found(Object.fromEntries(Array.from({ length: count }, (_, at) => [`${at}/redis.conf`, `port 700${at}\ncluster-enabled yes\nrequirepass x`]))).map((line) => line.split(' ')[0]!)
+  expect([nodes(3), nodes(6)]).toEqual([['not-created', 'no-masterauth-yet'], ['no-masterauth', 'not-created']])
+})

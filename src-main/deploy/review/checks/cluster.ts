@@ -26,7 +26,11 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
   const mayBeCreated = deployment.creations.length > 0 || findings.has('unknown-command', 'unread-script', 'unknown-image', 'no-server-found')
   if (shape === undefined && servers.some(isClustered) && !mayBeCreated) findings.add('not-created', [])
   // Without replicas, nobody needs masterauth yet; one that is wrong is still worth knowing.
-  for (const node of nodes) if (shape?.replicas !== 0 || node.directives.has('masterauth')) checkReplicaLogin(deployment, node, nodes)
+  const mayAllBePrimaries = shape === undefined && nodes.length >= 3 && nodes.length < 6
+  for (const node of nodes) {
+    if (node.directives.has('masterauth') || (shape?.replicas !== 0 && !mayAllBePrimaries)) checkReplicaLogin(deployment, node, nodes)
+    else if (mayAllBePrimaries && accepts(node, NO_LOGIN) !== true) findings.add('no-masterauth-yet', [node.name])
+  }
   for (const node of shape?.replicas === 0 ? [] : nodes) if (nodes.some((other) => isOlder(node.version, other.version))) findings.add('older-replica', [node.name])
   return shape
 }

@@ -21,8 +21,15 @@ export function checkServers(deployment: Deployment): void {
   for (const place of deployment.places) checkPublished(deployment, place)
   checkPorts(deployment)
   for (const ping of deployment.pings) checkPing(deployment, ping)
-  checkSharedFiles(deployment, 'stateFile', ({ isSentinel }) => (isSentinel ? 'shared-sentinel-file' : 'same-nodes-file'))
-  if (!deployment.findings.has('same-nodes-file')) checkSharedFiles(deployment, 'dataFile', () => 'same-data-file')
+  checkSharedFiles(deployment, 'stateFile', ([first]) => (first!.isSentinel ? 'shared-sentinel-file' : 'same-nodes-file'))
+  if (deployment.findings.has('same-nodes-file')) return
+  checkSharedFiles(deployment, 'dataFile', () => 'same-data-file')
+  checkSharedFiles(deployment, 'snapshotFile', (same) => (same.some((loader) => !isOn(loader, 'appendonly') && same.some((writer) => writer !== loader && writesSnapshot(writer))) ? 'same-data-file' : undefined))
+}
+
+/** A replica writes the snapshot that its primary sends, also with `save ""`. */
+function writesSnapshot({ directives }: Server): boolean {
+  return directives.get('save')?.[0] !== '' || directives.has('replicaof')
 }
 
 const LEAST_MAXMEMORY_BYTES = 1_000_000
@@ -114,14 +121,15 @@ function checkPorts({ servers, places, findings, host: theHost }: Deployment): v
 }
 
 /** @param codeOf what it means that these servers share a file */
-function checkSharedFiles({ servers, findings }: Deployment, key: 'stateFile' | 'dataFile', codeOf: (server: Server) => ReviewCode): void {
+function checkSharedFiles({ servers, findings }: Deployment, key: 'stateFile' | 'dataFile' | 'snapshotFile', codeOf: (same: readonly Server[]) => ReviewCode | undefined): void {
   const keeping = servers.filter((server) => server[key] !== undefined && !isUnknown(server[key].path))
   for (const ofStore of Map.groupBy(keeping, (server) => server[key]!.store).values()) {
     // Files that name different addresses are for different machines.
     const machine = (server: Server): string => (server.isInContainer || isLoopback(machineOf(server)) ? '' : machineOf(server) || (findings.has('which-machine') ? server.name : ''))
     for (const same of Map.groupBy(ofStore, (server) => `${machine(server)} ${server[key]!.path}`).values()) {
       const { store, path } = same[0]![key]!
-      if (same.length > 1) findings.add(codeOf(same[0]!), same.map(({ name }) => name), store.name === '' || same[0]!.place === same[1]!.place ? shownPath(path) : store.name + path)
+      const code = same.length > 1 ? codeOf(same) : undefined
+      if (code !== undefined) findings.add(code, same.map(({ name }) => name), store.name === '' || same[0]!.place === same[1]!.place ? shownPath(path) : store.name + path)
     }
   }
 }

@@ -118,7 +118,7 @@ function bitnamiCreate(machine: Machine, call: Call, variables: BitnamiVariables
   const port = variables.get(variables.isYes('TLS_ENABLED') ? 'TLS_PORT_NUMBER' : 'PORT_NUMBER') ?? '6379'
   const password = call.scope.list('REDISCLI_AUTH')?.[0] ?? variables.get('PASSWORD')
   // The image looks the names up itself, so what is said of redis-cli and names doesn't hold.
-  return machine.follow(['redis-trib.rb', 'create', ...members.map((member) => (member.includes(':') ? member : `${member}:${port}`)), '--replicas', variables.get('CLUSTER_REPLICAS') ?? '1', '--yes', ...(variables.isYes('TLS_ENABLED') ? ['--tls'] : []), ...(password ? ['-a', password] : [])], call)
+  return machine.follow(['redis-trib.rb', 'create', ...members.map((member) => (member.includes(':') ? member : `${member}:${port}`)), '--replicas', variables.get('CLUSTER_REPLICAS') ?? '1', '--yes', ...(variables.isYes('TLS_ENABLED') ? ['--tls'] : []), ...(password ? ['-a', password] : [])], { ...call, isBackground: true })
 }
 
 function bitnamiSentinel(machine: Machine, call: Call, variables: BitnamiVariables): Status {

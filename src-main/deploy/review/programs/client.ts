@@ -30,8 +30,8 @@ export function followClient(machine: Machine, call: Call): Status {
   const [host, port] = [options.get('-h') ?? '127.0.0.1', options.get('-p') ?? '6379']
   const command = asciiLower(operands.filter((word) => !isUnknown(word)).slice(0, 2).join(' '))
   const role = /^cluster addslots/.test(command) ? 'primary' : command === 'cluster replicate' ? 'replica' : undefined
-  if (operands.includes('create') && (options.has('--cluster') || !call.program.endsWith('cli'))) create(machine, call, operands.slice(operands.indexOf('create') + 1), options)
-  else if (role !== undefined) {
+  if (operands.includes('create') && (options.has('--cluster') || !call.program.endsWith('cli'))) return create(machine, call, operands.slice(operands.indexOf('create') + 1), options)
+  if (role !== undefined) {
     deployment.roleCommands.push({ by, place, address: `${host}:${port}`, role, slots: slotsOf(command, operands.slice(2)) })
     machine.isInvolved = true
     // Whether the nodes have met by then is not followed.
@@ -88,9 +88,15 @@ function slotsOf(command: string, words: readonly string[]): number[] | undefine
   return ranges.reduce((sum, { length }) => sum + Math.max(0, length), 0) > SLOT_COUNT ? undefined : ranges.flatMap(({ first, length }) => Array.from({ length }, (_, at) => first + at))
 }
 
-function create(machine: Machine, call: Call, members: readonly string[], options: ReadonlyMap<string, string>): void {
-  const { deployment, name: by, place, image } = machine.setup
+function create(machine: Machine, call: Call, members: readonly string[], options: ReadonlyMap<string, string>): Status {
+  const { deployment, name: by, place, image, isClusterFormed } = machine.setup
   machine.isInvolved = true
+  if (call.isCertain && call.startedIn === machine) {
+    machine.creates = true
+    // Whatever the script has waited for is over, so only what follows can keep the container running.
+    if (!call.isBackground) machine.isHeld = machine.isBlocked
+    if (isClusterFormed === true) return printUnknown(call) ?? false
+  }
   if (call.startedIn === machine) machine.mustReach(call)
   if (machine.isBlocked && call.isCertain && call.startedIn === machine) machine.findings.add('blocks-script', [by])
   for (const option of options.keys()) if (!CREATE_OPTION.test(option)) machine.findings.add('unread-part', [by], option.split('=')[0])
@@ -98,6 +104,7 @@ function create(machine: Machine, call: Call, members: readonly string[], option
   if (!isConfirmed && image !== undefined && call.startedIn === machine && !machine.setup.isInteractive) machine.findings.add('not-confirmed', [by])
   const replicasEach = Number(options.get('--cluster-replicas') ?? options.get('--replicas') ?? 0)
   deployment.creations.push({ by, place, members, replicasEach, usesTls: options.has('--tls'), login: loginOf(call, options), version: call.program.endsWith('cli') ? image?.version : undefined, needsThree: /redis-(cli|trib)/.test(call.program) && image?.version?.server !== 'valkey' })
+  return printUnknown(call)
 }
 
 function loginOf({ scope }: Call, options: ReadonlyMap<string, string>): Login | undefined {

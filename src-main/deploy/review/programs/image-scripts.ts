@@ -42,6 +42,6 @@ export function allInOneEntrypoint(machine: Machine, call: Call): Status {
   }
   machine.keepsRunning()
   const ip = call.args[1] ?? value('IP', machine.setup.place.ip)
-  return machine.follow(['redis-cli', '--cluster', 'create', ...ports.slice(0, count).map((port) => `${ip}:${port}`), '--cluster-replicas', String(replicasEach), '--cluster-yes'], call)
+  return machine.follow(['redis-cli', '--cluster', 'create', ...ports.slice(0, count).map((port) => `${ip}:${port}`), '--cluster-replicas', String(replicasEach), '--cluster-yes'], { ...call, isBackground: true })
 }
 

@@ -24,10 +24,11 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   // The official images are built with protected mode off. Of other images it is not known.
   if (!settings.directives.has('protected-mode')) settings.directives.set('protected-mode', [settings.isSentinel || image?.family === 'official' ? 'no' : image?.family === 'other' ? '' : 'yes'])
   const statePath = settings.isSentinel ? configFile : isClustered(settings) && settings.isWhole ? posix.resolve(folder, valueOf(settings, 'cluster-config-file') ?? 'nodes.conf') : undefined
+  const isFolderKnown = isStarted || posix.isAbsolute(valueOf(settings, 'dir') ?? '')
   const server: Server = {
     ...settings, place, version: image?.version, startedBy: isStarted ? name : undefined, isInContainer: image !== undefined, isCertain: call.isCertain,
     name: image === undefined && configFile !== undefined ? (files.read(configFile)?.origin ?? name) : name,
-    stateFile: storedPath(files, statePath), dataFile: storedPath(files, isStarted || posix.isAbsolute(valueOf(settings, 'dir') ?? '') ? dataPath(settings, folder) : undefined),
+    stateFile: storedPath(files, statePath), dataFile: storedPath(files, isFolderKnown ? dataPath(settings, folder) : undefined), snapshotFile: storedPath(files, isFolderKnown ? snapshotPath(settings, folder) : undefined),
   }
   if (settings.isSentinel && (configFile === undefined || files.locate(configFile).mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
   const unwritable = settings.isSentinel ? undefined : [statePath, dataPath(settings, folder)].find((path) => path !== undefined && files.locate(path).mount?.isReadOnly === true)
@@ -42,7 +43,11 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
 function dataPath(settings: Settings, folder: string): string | undefined {
   if (settings.isSentinel || !settings.isWhole) return undefined
   if (isOn(settings, 'appendonly')) return posix.resolve(folder, valueOf(settings, 'appenddirname') ?? '', valueOf(settings, 'appendfilename') ?? 'appendonly.aof')
-  return settings.directives.get('save')?.[0] === '' ? undefined : posix.resolve(folder, valueOf(settings, 'dbfilename') ?? 'dump.rdb')
+  return settings.directives.get('save')?.[0] === '' ? undefined : snapshotPath(settings, folder)
+}
+
+function snapshotPath(settings: Settings, folder: string): string | undefined {
+  return settings.isSentinel || !settings.isWhole ? undefined : posix.resolve(folder, valueOf(settings, 'dbfilename') ?? 'dump.rdb')
 }
 
 function storedPath(files: FileTree, seenPath: string | undefined): StoredPath | undefined {

@@ -20,6 +20,8 @@ export interface Context {
   /** False if `output` only goes to a terminal or a log. */
   readonly isOutputUsed: boolean
   readonly isBackground: boolean
+  /** Whether the script looks at its status, so that `set -e` does not apply. */
+  readonly isTested: boolean
   /** Where the first command began, which for `docker exec` is not where this one runs. */
   readonly startedIn: System
 }
@@ -41,6 +43,8 @@ export interface System {
   readonly files: FileTree
   /** Whether the scripts are judged by their checksums. */
   readonly isExport: boolean
+  /** Whether a command has failed for sure, so that `set -e` ends the script. Other failures may be misread, and only make it doubtful. */
+  readonly hasSureFailure: boolean
   /** What stands for a program, if the review knows it. */
   program(name: string): Program | undefined
   /** For every other program. */

@@ -27,7 +27,7 @@ const SHELL = /^(ba|a|da|z)?sh$/
 const WRAPPERS: ReadonlyMap<string, number> = new Map([['sudo', 0], ['nohup', 0], ['env', 0], ['time', 0], ['tini', 0], ['dumb-init', 0], ['setsid', 0], ['command', 0], ['gosu', 1], ['su-exec', 1], ['timeout', 1]])
 
 export function topContext(startedIn: System): Context {
-  return { input: undefined, output: { text: '' }, isCertain: true, isOutputCertain: true, isOutputUsed: false, isBackground: false, startedIn }
+  return { input: undefined, output: { text: '' }, isCertain: true, isOutputCertain: true, isOutputUsed: false, isBackground: false, isTested: false, startedIn }
 }
 
 /**
@@ -63,7 +63,7 @@ export class ScriptReader implements Expanding {
 
   outputOf(command: Command): string {
     const output = { text: '' }
-    this.#lastStatus = this.#subshell(command, { ...this.#context, output, isOutputCertain: true, isOutputUsed: true, isBackground: false })
+    this.#lastStatus = this.#subshell(command, { ...this.#context, output, isOutputCertain: true, isOutputUsed: true, isBackground: false, isTested: true })
     return output.text.replace(UNKNOWN_OR_DEFAULT, '$1')
   }
 
@@ -91,11 +91,17 @@ export class ScriptReader implements Expanding {
     try {
       this.#lastStatus = this.#dispatch(command, this.#context)
       this.scope.variables.set('?', [this.#lastStatus === undefined ? unknown('status') : this.#lastStatus ? '0' : '1'])
+      const isFatal = this.#lastStatus === false && this.scope.exitsOnError && !context.isTested && /^(simple|pipe|subshell)$/.test(command.kind)
+      if (isFatal && this.#system.hasSureFailure) this.#jump ??= 'exit'
       return this.#lastStatus
     } finally {
       this.#depth--
       this.#context = outer
     }
+  }
+
+  #tested(command: Command, context: Context): Status {
+    return this.#run(command, { ...context, isTested: true })
   }
 
   #dispatch(command: Command, context: Context): Status {
@@ -104,11 +110,11 @@ export class ScriptReader implements Expanding {
       case 'list': return this.#list(command.commands, context)
       case 'pipe': return this.#pipe(command.commands, context)
       case 'and': case 'or': return this.#andOr(command, context)
-      case 'not': return not(this.#run(command.body, context))
+      case 'not': return not(this.#tested(command.body, context))
       case 'subshell': return this.#subshell(command.body, context)
       case 'background': return this.#subshell(command.body, { ...context, isBackground: true }) ?? true
       case 'redirected': return this.#redirected(command.body, command.redirects, context)
-      case 'if': return this.#branch(this.#run(command.condition, context), command.body, command.otherwise, context)
+      case 'if': return this.#branch(this.#tested(command.condition, context), command.body, command.otherwise, context)
       case 'while': return this.#until('break', () => this.#while(command, context))
       case 'for': return this.#until('break', () => this.#for(command, context))
       case 'case': return this.#case(command, context)
@@ -122,7 +128,7 @@ export class ScriptReader implements Expanding {
     let status: Status = true
     for (const [at, command] of commands.entries()) {
       if (this.#jump !== undefined) break
-      if (status === false && this.scope.exitsOnError && /^(simple|redirected|pipe)$/.test(commands[at - 1]!.kind)) this.#mayStop()
+      if (status === false && this.scope.exitsOnError && !this.#system.hasSureFailure && /^(simple|redirected|pipe)$/.test(commands[at - 1]!.kind)) this.#mayStop()
       status = this.#run(command, context)
     }
     return status
@@ -152,14 +158,14 @@ export class ScriptReader implements Expanding {
     let earlier: Status = true
     for (const command of commands.slice(0, -1)) {
       const output = { text: '' }
-      earlier = both(earlier, this.#subshell(command, { ...context, input, output, isOutputCertain: true, isOutputUsed: true }))
+      earlier = both(earlier, this.#subshell(command, { ...context, input, output, isOutputCertain: true, isOutputUsed: true, isTested: true }))
       input = output
     }
     return both(!this.scope.hasPipefail || earlier, this.#subshell(commands.at(-1)!, { ...context, input }))
   }
 
   #andOr({ kind, left, right }: Of<'and' | 'or'>, context: Context): Status {
-    const first = this.#run(left, context)
+    const first = this.#tested(left, context)
     const goesOn = kind === 'and' ? first : not(first)
     if (this.#jump !== undefined || goesOn === false) return first
     // `a && b` is mostly a sequence of steps, of which each is meant to succeed.
@@ -244,7 +250,7 @@ export class ScriptReader implements Expanding {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const before = this.#state('', context.input)
       const { asked } = this.#system.progress
-      const goesOn = this.#run(condition, context)
+      const goesOn = this.#tested(condition, context)
       if (goesOn === false || this.#jump !== undefined) return status
       if (goesOn === undefined) {
         // Waiting for a server is judged with the question that is put to it.
@@ -351,7 +357,7 @@ export class ScriptReader implements Expanding {
     if (WRAPPERS.has(name)) return this.#wrapped(args, WRAPPERS.get(name)!, context)
     if (SHELL.test(name)) return this.#shell(args, context)
     const call = this.#callOf(program, args, context)
-    const path = this.#scriptAt(program)
+    const path = this.scriptAt(program)
     const known = BUILTINS.get(program) ?? TEXT_TOOLS.get(name) ?? FILE_TOOLS.get(name) ?? (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
     if (known !== undefined) return known(call)
     const isScript = path !== undefined && !/^#!(?!.*\b(ba|a|da|z)?sh\b)/.test(this.#system.files.textOf(path))
@@ -361,7 +367,7 @@ export class ScriptReader implements Expanding {
 
   /** A program that the review knows is taken to be there. An image's entrypoint is there only in that image. */
   #which(name: string, context: Context): Status {
-    const isKnown = [WRAPPERS, TEXT_TOOLS, FILE_TOOLS].some((tools) => tools.has(name)) || this.#system.program(name) !== undefined || this.#scriptAt(name) !== undefined
+    const isKnown = [WRAPPERS, TEXT_TOOLS, FILE_TOOLS].some((tools) => tools.has(name)) || this.#system.program(name) !== undefined || this.scriptAt(name) !== undefined
     if (!isKnown && name === 'docker-entrypoint.sh') return false
     return print(context, `${name}\n`) && (isKnown || undefined)
   }
@@ -423,10 +429,10 @@ export class ScriptReader implements Expanding {
     if (at === -1 && context.input === undefined) return void this.#system.keepsRunning()
     if (at === -1) return this.#process(context.input!.text, 'sh', [], { ...context, input: undefined })
     if (args.slice(0, at).some((arg) => /^-[a-z]*c[a-z]*$/.test(arg))) return this.#process(args[at]!, args[at + 1] ?? 'sh', args.slice(at + 2), context)
-    return this.#script(this.#scriptAt(`./${args[at]}`.replace(/^\.\/\//, '/')) ?? this.#scriptAt(args[at]!) ?? args[at]!, args.slice(at + 1), context)
+    return this.#script(this.scriptAt(`./${args[at]}`.replace(/^\.\/\//, '/')) ?? this.scriptAt(args[at]!) ?? args[at]!, args.slice(at + 1), context)
   }
 
-  #scriptAt(program: string): string | undefined {
+  scriptAt(program: string): string | undefined {
     const folders = program.includes('/') ? [this.scope.folder] : ['/usr/local/bin', '/usr/local/sbin', '/usr/bin', '/bin', ...this.scope.get('PATH').split(':')]
     return folders.map((folder) => posix.resolve('/', folder, program)).find((path) => this.#system.files.has(path) === true)
   }
@@ -442,7 +448,7 @@ export class ScriptReader implements Expanding {
     const scope = new Scope(this.scope.environment, this.scope.folder, this.scope.isOpen)
     scope.scriptPath = scriptPath
     scope.args = args.length === 1 && args[0] === unknown('arguments') ? undefined : args
-    return new ScriptReader(this.#system, scope, this.#depth).#runToEnd(parseScript(text), context)
+    return new ScriptReader(this.#system, scope, this.#depth).#runToEnd(parseScript(text), { ...context, isTested: false })
   }
 }
 

@@ -26,6 +26,7 @@ export function followCompose(docker: Docker, file: DeployFile): void {
   deployment.hasOutsiders ||= compose['include'] !== undefined || Object.values(networks).some((network) => Boolean(at(network, 'external')))
   // The first form of the file has its services at the top.
   const written = Object.entries(fieldsOf(compose['services'] ?? compose)).filter(([, fields]) => (compose['services'] === undefined ? (at(fields, 'image') ?? at(fields, 'build')) !== undefined : fieldsOf(fields) === fields))
+  if (compose['services'] === undefined && written.length > 0) deployment.findings.add('old-compose', [file.path])
   const services = written.flatMap(([name, fields]) => copiesOf(serviceOf(deployment, { name, file, compose, variables }, fieldsOf(fields))))
   const isSharing = ({ fields }: Service): number => Number(textOf(fields['network_mode']).includes(':'))
   for (const service of services.toSorted((a, b) => isSharing(a) - isSharing(b))) {

@@ -1,4 +1,4 @@
-import { bytesOf, type Deployment, type Place } from '../deployment.ts'
+import { bytesOf, type Deployment, type Place, valueOf } from '../deployment.ts'
 import { FileTree, isWithin, type Mount } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { type Image, isServerImage, soundsLikeServer } from '../images.ts'
@@ -6,7 +6,7 @@ import { Machine } from '../machine.ts'
 import { serverPrograms } from '../programs/programs.ts'
 import { isUnknown } from '../unknown.ts'
 import { checkProbe, type Probe } from './probes.ts'
-import { checkSecondStart } from './second-start.ts'
+import { checkSecondCreate, checkSecondStart, type RestartPolicy } from './second-start.ts'
 
 /** A container as a compose file, `docker run` or a pod describes it. */
 export interface Container {
@@ -21,6 +21,9 @@ export interface Container {
   readonly folder: string | undefined
   readonly mounts: readonly Mount[]
   readonly isInteractive: boolean
+  /** Whether Docker's init starts the command, which gives a script without `#!` to a shell. */
+  readonly hasInit: boolean
+  readonly restartPolicy: RestartPolicy
   readonly probes: readonly Probe[]
   /** NaN without a limit. */
   readonly memoryLimitBytes: number
@@ -47,6 +50,7 @@ export function followContainer(deployment: Deployment, container: Container): M
   const machine = machineOf(deployment, container)
   const hadOthers = place.hasOthers
   const imageFiles = image.files.copy()
+  if (!container.hasInit && words.length > 0 && machine.needsShell(words[0]!)) machine.findings.add('no-interpreter', [name], words[0])
   // Either the script fails here, or a condition was misread and the rest of it is unread.
   if (words.length > 0 && machine.follow(words) === false && !machine.isBlocked) machine.findings.add('script-fails', [name])
   const isUnseen = image.family === 'other' && words.length === 0
@@ -63,7 +67,10 @@ export function followContainer(deployment: Deployment, container: Container): M
     else if (container.findings.all.length === 0) machine.findings.add('no-server-found', [name])
   }
   if (machine.servers.length > 0) checkServers(deployment, container, machine)
-  if (!deployment.isExport) checkSecondStart(machine, words, imageFiles)
+  if (!deployment.isExport) {
+    checkSecondCreate(machine, words, imageFiles, container.restartPolicy)
+    checkSecondStart(machine, words, imageFiles)
+  }
   // Of a container that only asks the servers, such as a benchmark, it doesn't matter whether they answer.
   if (deployment.others.has(name)) machine.pings.length = 0
   machine.findings.addAll(container.findings)
@@ -84,8 +91,12 @@ function machineOf(deployment: Deployment, container: Container): Machine {
 }
 
 function checkMemory({ name, memoryLimitBytes }: Container, { servers, findings }: Machine): void {
+  const limit = `${Math.round(memoryLimitBytes / 2 ** 20)} MiB`
+  // A replica holds what its primary does, whatever its own maxmemory.
+  const isUnbounded = servers.some((server) => server.isWhole && !server.isSentinel && !server.directives.has('replicaof') && bytesOf(server, 'maxmemory') === 0 && !isUnknown(valueOf(server, 'maxmemory') ?? ''))
   if (memoryLimitBytes < LEAST_MEMORY_BYTES) findings.add('tiny-value', [name], `memory: ${memoryLimitBytes}`)
-  else if (servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) >= memoryLimitBytes) findings.add('over-memory-limit', [name], `${Math.round(memoryLimitBytes / 2 ** 20)} MiB`)
+  else if (servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) >= memoryLimitBytes) findings.add('over-memory-limit', [name], limit)
+  else if (isUnbounded && memoryLimitBytes > 0) findings.add('no-maxmemory', [name], limit)
 }
 
 /** What keeps a server of a container from running, or from keeping its keys. */
@@ -104,5 +115,6 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
     if (dataFile?.isPersistent === false && !isInContainer && !isReported && !findings.has('read-only-data')) findings.add('keys-not-kept', [name], dataFile.seenPath)
   }
   checkMemory(container, machine)
+  for (const { field, words } of container.probes) if (words.length > 0 && machine.needsShell(words[0]!)) findings.add('unread-part', [name], `${field}: #!`)
   for (const probe of container.probes) checkProbe(probe, machine, machineOf(deployment.scratch(), { ...container, place: { ...place } }))
 }

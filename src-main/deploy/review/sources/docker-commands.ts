@@ -67,7 +67,7 @@ function run(docker: Docker, machine: Machine, call: Call, { values, names, rest
   const known = deployment.places.flatMap(({ networks }) => [...networks.keys()]).find((each) => network.endsWith(`_${each}`))
   const fields = {
     image, ports: values('--publish'), volumes: [...values('--volume'), ...mounts], environment: values('--env'), env_file: values('--env-file'), hostname: values('--hostname')[0], extra_hosts: values('--add-host'),
-    mem_limit: values('--memory').at(-1), restart: values('--restart').at(-1),
+    mem_limit: values('--memory').at(-1), restart: values('--restart').at(-1), init: values('--init').length > 0,
     working_dir: values('--workdir')[0], entrypoint: values('--entrypoint')[0], command: command.length === 0 ? undefined : command, stdin_open: call.args.some((arg) => /^-[dt]*i[dt]*$|^--interactive$/.test(arg)),
     ...(network === 'host' || network.includes(':') ? { network_mode: network } : { networks: { [known ?? network]: { ipv4_address: values('--ip')[0], aliases: values('--network-alias') } } }),
   }

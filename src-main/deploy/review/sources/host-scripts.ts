@@ -10,12 +10,13 @@ import { hostPrograms } from './docker-commands.ts'
 import { UNIT_KEY } from './known-fields.ts'
 import { Docker } from './services.ts'
 
-/* Scripts, Makefiles and systemd units: what the user runs on the machine itself. */
+/* Scripts, Makefiles, Procfiles and systemd units: what the user runs on the machine itself. */
 
 const MAKEFILE = /(^|\/)(GNU)?makefile$/i
+const PROCFILE = /(^|\/)Procfile$/
 
 export function isScript({ path, text }: DeployFile): boolean {
-  return /\.(ba)?sh$/i.test(path) || MAKEFILE.test(path) || /^#!.*\b(ba)?sh\b/.test(text)
+  return /\.(ba)?sh$/i.test(path) || MAKEFILE.test(path) || PROCFILE.test(path) || /^#!.*\b(ba)?sh\b/.test(text)
 }
 
 /** Its commands, without comments and messages. */
@@ -57,11 +58,17 @@ function recipesOf(text: string): string[] {
   return recipes.filter((recipe) => STARTS_SERVER.test(recipe) || MAKES_CLUSTER.test(recipe) || />.*\.conf/.test(recipe)).map((recipe) => `CURDIR=$PWD\n${variables}${recipe}`)
 }
 
+/** The processes of a Procfile run side by side. */
+function processesOf(text: string): string[] {
+  return [...text.matchAll(/^[\w-]+:[ \t]*(.+)/gm)].map(([, command]) => `(${command}\n) &`)
+}
+
 function follow(docker: Docker, file: DeployFile): Machine {
   const path = openedPath(file.path)
   const machine = hostMachine(docker, file.path, posix.dirname(path))
   const hadOthers = docker.deployment.host.hasOthers
-  for (const words of MAKEFILE.test(path) ? recipesOf(file.text).map((recipe) => ['sh', '-c', recipe]) : [['sh', path, unknown('arguments')]]) {
+  const parts = MAKEFILE.test(path) ? recipesOf(file.text) : PROCFILE.test(path) ? processesOf(file.text) : undefined
+  for (const words of parts?.map((part) => ['sh', '-c', part]) ?? [['sh', path, unknown('arguments')]]) {
     machine.isBlocked = false
     machine.follow(words)
   }

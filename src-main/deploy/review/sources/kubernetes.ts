@@ -39,6 +39,7 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
   for (const service of services) if (own.includes(service)) checkService(deployment, service, pods)
   const involved = new Set([...deployment.servers, ...deployment.creations, ...deployment.roleCommands].map(({ place }) => place))
   const peers = pods.filter(({ place }) => involved.has(place))
+  if (peers.length > 1) checkVolumes(deployment, own)
   for (const object of own) {
     const kind = textOf(object['kind'])
     if (/redis|valkey/i.test(kind)) deployment.findings.add('operator', [nameOf(object)], kind)
@@ -47,6 +48,13 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
     if (kind === 'NetworkPolicy' && pods.some((pod) => matches(at(object, 'spec.podSelector.matchLabels') ?? {}, pod) && blocksPeers(deployment, object, pod, peers))) deployment.findings.add('unread-part', [nameOf(object)], kind)
     if (peers.length > 0 && mayActOnPods(object, peers)) deployment.findings.add('unread-part', [nameOf(object)], kind)
   }
+}
+
+/** Volumes with one folder give their pods the same files, if Kubernetes binds the servers' claims to them. */
+function checkVolumes({ findings }: Deployment, objects: readonly Fields[]): void {
+  const folderOf = (volume: Fields): string => ['nfs.server', 'nfs.path', 'hostPath.path'].map((key) => textOf(at(volume, `spec.${key}`))).filter((part) => part !== '').join(':')
+  const volumes = objects.filter((object) => object['kind'] === 'PersistentVolume' && at(object, 'spec.nodeAffinity') === undefined && folderOf(object) !== '')
+  for (const [folder, same] of Map.groupBy(volumes, folderOf)) if (same.length > 1) findings.add('same-volume-folder', same.map(nameOf), folder)
 }
 
 /** Quotas, policies and the objects of other controllers may keep pods from starting, or change them. */

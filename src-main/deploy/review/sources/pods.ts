@@ -51,6 +51,7 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     const hadOthers = place.hasOthers
     const machine = followContainer(docker.deployment, {
       name, image, place, words, environment, hasOtherVariables, mounts, findings, hostname: textOf(spec['hostname']) || place.name, folder: textOf(container['workingDir']) || undefined, isInteractive: false,
+      hasInit: false, restartPolicy: (container['restartPolicy'] ?? (first.includes(container) ? '' : (spec['restartPolicy'] ?? 'Always'))) === 'Always' ? 'always' : 'never',
       probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
       memoryLimitBytes: amountOf(container, 'limits.memory') || NaN,
       readOnlyField: at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,

@@ -10,6 +10,7 @@ import { isUnknown, unknown } from '../unknown.ts'
 import { at, environmentOf, type Fields, fieldsOf, listOf, publicationsOf, textOf, variablesOf, volumeOf, wordsOf } from './compose-values.ts'
 import { followContainer, MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
 import { builtImage, DOCKERFILE } from './dockerfile.ts'
+import type { RestartPolicy } from './second-start.ts'
 
 /** A service of a compose file, or a `docker run` in the same terms. */
 export interface Service {
@@ -77,6 +78,7 @@ export class Docker {
       name, image, words, mounts, findings, place: this.place(service), hostname: textOf(fields['hostname']) || name,
       environment: new Map([...environmentFiles.flatMap((file) => [...variablesOf(file?.text ?? '')]), ...environmentOf(fields['environment'], service.variables)]),
       hasOtherVariables: service.hasOtherVariables === true || environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
+      hasInit: fields['init'] === true, restartPolicy: restartPolicyOf(fields),
       memoryLimitBytes: sizeBytesOf(at(fields, 'deploy.resources.limits.memory') ?? fields['mem_limit']),
       readOnlyField: fields['read_only'] === true ? 'read_only' : undefined,
       probes: [{ field: 'healthcheck', words: typeof test === 'string' ? ['sh', '-c', test] : listOf(test).map(textOf).flatMap((word) => (word === 'CMD-SHELL' ? ['sh', '-c'] : word === 'CMD' ? [] : word)) }],
@@ -116,10 +118,12 @@ export class Docker {
     const { name, findings } = service
     const imageName = textOf(service.fields['image'])
     const builder = [service, ...others].find(({ fields }) => fields['build'] !== undefined && textOf(fields['image']) === imageName && (imageName !== '' || fields === service.fields))
+    // Where Compose builds the Dockerfile for one service, an image of another name comes from elsewhere.
+    const built = others.filter(({ fields }) => fields['build'] !== undefined).map(dockerfilePathOf)
+    if (builder === undefined && serverDockerfiles(this.deployment).some(({ path }) => built.includes(path))) return { image: imageNamed(imageName || unknown('image')), dockerfile: '' }
     if (builder === undefined) return imageOrLocalBuild(this.deployment, name, imageName, findings, service.fields['entrypoint'] === undefined && service.fields['command'] === undefined)
     const build = builder.fields['build']
-    const context = hostPath(builder.folder, textOf(build) || textOf(at(build, 'context')))
-    const path = posix.resolve(context, textOf(at(build, 'dockerfile')) || 'Dockerfile')
+    const [context, path] = [contextOf(builder), dockerfilePathOf(builder)]
     const files = new FileTree(this.deployment.opened)
     const file = isWithin(path, OPENED) ? (files.read(path) ?? files.read(path.replace(/Dockerfile$/, 'dockerfile'))) : undefined
     const text = textOf(at(build, 'dockerfile_inline')) || file?.text
@@ -130,6 +134,21 @@ export class Docker {
     }
     return { image: builtImage(this.deployment, { name, text, context, args: environmentOf(at(build, 'args'), builder.variables), target: textOf(at(build, 'target')), findings }), dockerfile: text }
   }
+}
+
+function contextOf({ folder, fields }: Service): string {
+  return hostPath(folder, textOf(fields['build']) || textOf(at(fields, 'build.context')))
+}
+
+function dockerfilePathOf(service: Service): string {
+  return posix.resolve(contextOf(service), textOf(at(service.fields, 'build.dockerfile')) || 'Dockerfile')
+}
+
+/** A limited number of tries counts as none. */
+function restartPolicyOf(fields: Fields): RestartPolicy {
+  const policy = at(fields, 'deploy.restart_policy')
+  const condition = policy === undefined ? textOf(fields['restart']) : at(policy, 'max_attempts') === undefined ? textOf(at(policy, 'condition')) : ''
+  return /^(always|unless-stopped|any)$/.test(condition) ? 'always' : condition === 'on-failure' ? condition : 'never'
 }
 
 /** A size as Docker reads it. NaN for 0, which is no limit. */
