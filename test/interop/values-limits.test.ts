@@ -122,6 +122,13 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
       }
     })
 
+    it('a rename into another slot keeps the key if the copy would expire later', async () => {
+      const { rename } = await as('~*', '+@all')
+      await source.call('SET', '{b}late', 'v', 'EX', 600)
+      await target.call('CLIENT', 'PAUSE', 4500, 'WRITE')
+      expect([await rename('{b}late', '{a}late'), await source.call('GET', '{b}late')]).toEqual(['both', 'v'])
+    })
+
     it.each([
       ['without scripts and transactions', READ_WRITE],
       ['without RESTORE', ['~*', '+@all', '-@dangerous', ...LOOKING]],

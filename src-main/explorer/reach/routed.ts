@@ -11,7 +11,8 @@ import type { ScanSpeed } from './reach-data.ts'
 
 export interface KeyCommand {
   readonly key: Bytes
-  readonly args: readonly Bytes[]
+  /** A function is called just before the command is sent. */
+  readonly args: readonly Bytes[] | ((to: NodeAddress) => readonly Bytes[])
 }
 
 export interface Routed {
@@ -79,8 +80,10 @@ async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readon
   const send = (connection: NodeConnection): Promise<RespValue[]> => {
     isSent = connection.isOpen
     sentAtMs = Date.now()
-    // A command may work out a time to live when `args` is read, so that waits until its turn has come.
-    return connection.pipeline(legs.flatMap(({ index, isAsked }) => (isAsked ? [['ASKING'], commands[index]!.args] : [commands[index]!.args])))
+    return connection.pipeline(legs.flatMap(({ index, isAsked }) => {
+      const { args } = commands[index]!
+      return [...(isAsked ? [['ASKING']] : []), typeof args === 'function' ? args(at) : args]
+    }))
   }
   try {
     const connection = await reach.sharedTo(at)

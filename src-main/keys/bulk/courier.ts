@@ -7,16 +7,10 @@ import { PrimaryCheck } from '../../explorer/reach/primary-check.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
 import { type KeyCommand, PASSING, type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+import { NodeClocks, type TimedCommand } from './node-clocks.ts'
 import type { Result } from './trouble.ts'
 
 export type Command = readonly Bytes[]
-
-/** Stands for the milliseconds that are left when the command is sent, so that a wait or a second try doesn't put off an expiry. */
-export interface TimeLeft {
-  readonly untilMs: number
-}
-
-export type TimedCommand = readonly (Bytes | TimeLeft)[]
 
 /** Commands for one slot, which are sent again together if the node is in passing trouble. */
 export interface Errand {
@@ -48,6 +42,10 @@ export function reasonOf(message: Bytes): string {
   return displayText(message, MOST_REASON_CHARS).text
 }
 
+export function tookMs({ sentAtMs, answeredAtMs }: Delivery): number {
+  return answeredAtMs - sentAtMs
+}
+
 /** A write that was not done. If a try went unanswered, nobody knows whether that one did it. */
 export function undone({ failure, loss, at }: Delivery, whySkipped?: string): Result {
   if (loss !== undefined) return { outcome: 'unknown', reason: loss, at }
@@ -64,12 +62,14 @@ export class Courier {
   /** By shard. It holds across batches, or each of them would wait anew for a node that stays down. */
   readonly #giveUpAtMs = new Map<string | undefined, number>()
   readonly #labels = new WeakMap<NodeAddress, NodeLabel>()
+  readonly #clocks: NodeClocks
 
   constructor(reach: Reach, speed: ScanSpeed, isHalted: () => boolean) {
     this.reach = reach
     this.speed = speed
     this.isHalted = isHalted
     this.primaryCheck = new PrimaryCheck(reach)
+    this.#clocks = new NodeClocks(reach)
   }
 
   labelOf(at: NodeAddress | undefined): NodeLabel | undefined {
@@ -82,8 +82,9 @@ export class Courier {
     const deliveries: Delivery[] = []
     let open = errands.map((_, index) => index)
     while (open.length > 0) {
+      await this.#clocks.learn(open.flatMap((index) => (errands[index]!.commands.every(isPlain) ? [] : [errands[index]!.key])))
       const triedAtMs = Date.now()
-      const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((words) => keyCommand(errands[index]!.key, words))), { speed: this.speed })
+      const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((words) => this.#keyCommand(errands[index]!.key, words))), { speed: this.speed })
       let next = 0
       const troubled = open.filter((index) => {
         const own = routed.slice(next, (next += errands[index]!.commands.length))
@@ -100,6 +101,10 @@ export class Courier {
     return deliveries
   }
 
+  #keyCommand(key: Bytes, words: TimedCommand): KeyCommand {
+    return { key, args: isPlain(words) ? words : (to) => this.#clocks.argsAt(to, words) }
+  }
+
   #note(routed: readonly Routed[], troubledShards: ReadonlySet<string | undefined>): void {
     for (const at of new Set(routed.filter(({ reply }) => reply.type !== 'error').map((each) => each.at!))) {
       const node = this.labelOf(at)!
@@ -112,14 +117,8 @@ export class Courier {
   }
 }
 
-function keyCommand(key: Bytes, words: TimedCommand): KeyCommand {
-  if (words.every((word) => typeof word === 'string')) return { key, args: words }
-  return {
-    key,
-    get args() {
-      return words.map((word) => (typeof word === 'string' ? word : String(Math.max(1, word.untilMs - Date.now()))))
-    },
-  }
+function isPlain(words: TimedCommand): words is Command {
+  return words.every((word) => typeof word === 'string')
 }
 
 function mayPass({ fate, reply }: Routed): boolean {

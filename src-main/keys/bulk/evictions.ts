@@ -1,20 +1,18 @@
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../../explorer/address.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import { unlessLost } from '../../explorer/connect-failure.ts'
 import { readDatabases } from '../../explorer/reach/databases.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { Databases, NodeLabel } from '../../explorer/reach/reach-data.ts'
+import { ask, wholeIn } from './ask.ts'
 import type { NodeMemory } from './bulk-data.ts'
-import type { Command } from './courier.ts'
 import type { Job } from './job.ts'
+import { type SourceState, stateAt, wereReset } from './source-state.ts'
 
 /** What a node doesn't say is undefined. */
-interface Counts {
+interface Counts extends Partial<SourceState> {
   readonly node: NodeLabel
   readonly isAnswering: boolean
-  readonly evictedCount: number | undefined
-  readonly keyCount: number | undefined
 }
 
 export function memoryOfPrimaries(reach: Reach): Promise<NodeMemory[]> {
@@ -80,9 +78,10 @@ export class EvictionWatch {
   }
 
   /** @returns undefined if nobody knows, as after CONFIG RESETSTAT */
-  #remarkOnEvictions({ node, evictedCount }: Counts): number | undefined {
+  #remarkOnEvictions({ node, evictedCount, callCounts }: Counts): number | undefined {
+    const { evictedCount: before, callCounts: callsBefore } = this.#before.find((each) => sameAddress(each.node, node)) ?? {}
+    if (wereReset(callsBefore, callCounts)) return undefined
     if (evictedCount === 0) return 0
-    const before = this.#before.find((each) => sameAddress(each.node, node))?.evictedCount
     if (evictedCount === undefined || before === undefined || evictedCount < before) return undefined
     if (evictedCount > before) this.#job.remark({ text: `Keys that this primary evicted during the job, since its memory was full: ${(evictedCount - before).toLocaleString('en-US')}.`, node, isGap: true })
     return evictedCount - before
@@ -90,20 +89,11 @@ export class EvictionWatch {
 }
 
 async function countsAt(reach: Reach, node: NodeLabel): Promise<Counts> {
-  const [info, size] = await ask(reach, node, [['INFO', 'stats'], ['DBSIZE']])
-  return { node, isAnswering: info !== undefined, evictedCount: wholeIn(parseInfoFields(replyBytes(info) ?? '').get('evicted_keys')), keyCount: wholeIn(replyBytes(size)) }
+  const state = await stateAt(reach, node)
+  return { ...state, node, isAnswering: state !== undefined }
 }
 
 /** @returns NaN if a node doesn't say */
 function keyCountOf(counts: readonly Counts[]): number {
   return counts.reduce((sum, { keyCount = NaN }) => sum + keyCount, 0)
-}
-
-/** @returns nothing if the node doesn't answer */
-export async function ask(reach: Reach, node: NodeLabel, commands: readonly Command[]): Promise<RespValue[]> {
-  return (await unlessLost(reach.sharedTo(node).then((connection) => connection.pipeline(commands)))) ?? []
-}
-
-export function wholeIn(text: string | undefined): number | undefined {
-  return /^\d+$/.test(text ?? '') ? Number(text) : undefined
 }

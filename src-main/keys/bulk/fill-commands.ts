@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import type { Command, TimedCommand } from './courier.ts'
+import type { Command } from './courier.ts'
 import type { Loss } from './findings.ts'
+import type { TimedCommand } from './node-clocks.ts'
 import type { Field, PendingEntry, StreamGroup, StreamState, Value } from './piece.ts'
 
 /** What streams have only on newer servers: the counters from Redis 7 on, XCFGSET from 8.6 and XNACK from 8.8. */

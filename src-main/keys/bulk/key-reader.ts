@@ -3,11 +3,11 @@ import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../../explorer/address.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import { type Command, type Courier, type Delivery, reasonOf } from './courier.ts'
+import { type Command, type Courier, type Delivery, reasonOf, tookMs } from './courier.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { portionsOf as partsOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
-import { bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
+import { bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isExpiryVague, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
 import { CHANGED, KeyTrouble, type Result } from './trouble.ts'
 
 /** Gets each key in one of three ways. */
@@ -97,6 +97,7 @@ export class KeyReader {
   /**
    * @returns the keys that have to be read again. Those that got or lost their expiry meanwhile, for a new value must not get the expiry of the old one.
    * Hashes that lost fields meanwhile, for they may have been replaced. And dumps of hashes whose fields expire, which go by the clock of their server.
+   * Also those whose expiries came in a slow answer.
    */
   async #readWhole(portion: readonly Sighting[], sink: KeySink, { asDump, isLastTry }: { asDump: boolean; isLastTry: boolean }): Promise<Sighting[]> {
     if (portion.length === 0) return []
@@ -108,16 +109,17 @@ export class KeyReader {
       const value = valueOf(deliveries[index]!, readOf(type)[0] === 'DUMP' ? 'dump' : type)
       const expiresAtMs = expiryIn(deliveries[index]!.replies[1], deliveries[index]!.answeredAtMs)
       if ((expiresAtMs === undefined) !== (sighting.expiresAtMs === undefined) || (type === 'hash' && value.form === 'dump' && !PLAIN_HASH_DUMP.test(value.bytes))) unsure.add(key)
+      if (isExpiryVague(deliveries[index]!.replies[1], tookMs(deliveries[index]!))) unsure.add(key)
       return unsure.has(key) ? [] : [{ key, type, value, expiresAtMs, part: 1, hasMore: false }]
     }))
     const asksFields = portion.some(({ at }) => !this.#withoutFieldExpiry.has(formatAddress(at)))
-    const pieces = asksFields ? await this.#withFieldExpiries(read, sink, isLastTry ? undefined : unsure) : read
+    const pieces = asksFields ? await this.#withFieldExpiries(read, sink, unsure, isLastTry) : read
     await sink.takeWhole(pieces)
     return portion.filter(({ key }) => unsure.has(key))
   }
 
-  /** @param shrunk gets the hashes that have lost fields, which are then left out */
-  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink, shrunk: Set<Bytes> | undefined): Promise<readonly Piece[]> {
+  /** @param unsure gets the hashes that have to be read again, which are then left out */
+  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink, unsure: Set<Bytes>, isLastTry: boolean): Promise<readonly Piece[]> {
     const hashes = pieces.flatMap((piece) => (piece.value.form === 'hash' ? [{ piece, key: piece.key, fields: piece.value.fields }] : []))
     const deliveries = await this.#courier.deliver(hashes.map(({ key, fields }) => ({ key, commands: [fieldExpiryCommand(key, fields)] })))
     for (const { failure, at } of deliveries) if (isUnknownCommand(failure)) this.#withoutFieldExpiry.add(formatAddress(at!))
@@ -126,8 +128,8 @@ export class KeyReader {
       if (isUnknownCommand(failure)) return [piece]
       if (failure !== undefined) throw new KeyTrouble(failure)
       const living = withFieldExpiries(fields, reply, answeredAtMs)
-      if (living.length < fields.length) shrunk?.add(key)
-      if (shrunk?.has(key) === true) return []
+      if ((living.length < fields.length && !isLastTry) || isExpiryVague(reply, tookMs(deliveries[index]!))) unsure.add(key)
+      if (unsure.has(key)) return []
       if (living.length === 0) throw new KeyTrouble('', 'gone')
       return [{ ...piece, value: { form: 'hash', fields: living } }]
     }))

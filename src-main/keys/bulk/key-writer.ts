@@ -1,7 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../../explorer/address.ts'
-import { type Courier, type Delivery, type Errand, undone } from './courier.ts'
+import { type Courier, type Delivery, type Errand, tookMs, undone } from './courier.ts'
 import { clearCommand, Draft, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
@@ -11,6 +11,9 @@ import type { Result } from './trouble.ts'
 
 export const FOREIGN_DUMP = /^ERR (DUMP payload version|Bad data format)/
 export const DUMP_REFUSED = 'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged'
+/** By how much a key may expire later at the target than was meant. */
+export const WRITE_TOLERANCE_MS = 3000
+const FIELDS_LATE = 'the target took so long that its fields would expire too late'
 const FORBIDDEN_KEY = /^NOPERM.* access .*key/
 const HELD_UP_MS = 1000
 const MOST_EXPIRY_ROUNDS = 2
@@ -114,7 +117,7 @@ export class KeyWriter {
       write.result = reason === undefined ? undefined : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : explained(reason), at: deliveries[index]!.at }
       return isForbidden
     })
-    await this.#setAgain(errands.flatMap(({ key, commands }, index) => (writes[index]!.result === undefined && wasHeldUp(deliveries[index]!) ? [{ key, commands: commands.filter(([name]) => name === 'HPEXPIRE') }] : [])))
+    await this.#correctFieldExpiries(writes.flatMap((write, index) => (write.result === undefined ? [{ write, errand: errands[index]!, delivery: deliveries[index]! }] : [])))
     if (isBeside || forbidden.length === 0) return
     this.#draftsBeside = true
     await this.#fill(forbidden)
@@ -157,8 +160,6 @@ export class KeyWriter {
     const existing = this.#replaces && this.#tellsNew ? await this.#courier.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] }))) : []
     const deliveries = await this.#courier.deliver(due.map((write) => this.#publishErrand(write)))
     due.forEach((write, index) => (write.result = resultOf(write, deliveries[index]!, !this.#replaces || replyBytes(existing[index]?.replies[0]) === '0')))
-    const late = due.filter(({ piece, result }, index) => result!.outcome === 'done' && piece.expiresAtMs !== undefined && wasHeldUp(deliveries[index]!))
-    await this.#setAgain(late.map(({ piece: { key, expiresAtMs } }) => ({ key, commands: [expiryCommand(key, expiresAtMs)] })))
     await this.#publishByCopy(due.filter(({ draft, isCopied, result }) => draft !== undefined && isCopied !== true && result!.outcome === 'failed' && (FORBIDDEN_KEY.test(result!.reason ?? '') || isUnavailable(result!.reason))))
   }
 
@@ -167,12 +168,16 @@ export class KeyWriter {
     if (writes.length > 0) await this.#publish(writes)
   }
 
-  /** A TTL counts from when the node runs the command, so one that waited there, as in CLIENT PAUSE, ends too late. */
-  async #setAgain(expiries: readonly Errand[]): Promise<void> {
-    let due = expiries.filter(({ commands }) => commands.length > 0)
-    for (let round = 0; round < MOST_EXPIRY_ROUNDS && due.length > 0; round++) {
-      const deliveries = await this.#courier.deliver(due)
-      due = due.filter((_, index) => wasHeldUp(deliveries[index]!))
+  /** A field's TTL counts from when the node runs the command, so one that waited there ends too late. No client writes to a draft, so it can be set again. */
+  async #correctFieldExpiries(sent: readonly { readonly write: Write; readonly errand: Errand; readonly delivery: Delivery }[]): Promise<void> {
+    let due = sent.map(({ errand: { key, commands }, ...rest }) => ({ ...rest, key, commands: commands.filter(([name]) => name === 'HPEXPIRE') })).filter(({ commands }) => commands.length > 0)
+    for (let round = 0; round < MOST_EXPIRY_ROUNDS; round++) {
+      const late = due.filter(({ delivery }) => tookMs(delivery) > HELD_UP_MS || delivery.failure !== undefined)
+      due = (await this.#courier.deliver(late)).map((delivery, index) => ({ ...late[index]!, delivery }))
+    }
+    for (const { write, delivery } of due) {
+      const reason = delivery.failure ?? (tookMs(delivery) > WRITE_TOLERANCE_MS ? FIELDS_LATE : undefined)
+      if (reason !== undefined) write.result = { outcome: 'failed', reason, at: delivery.at }
     }
   }
 
@@ -194,10 +199,6 @@ export class KeyWriter {
 
 function explained(failure: string): string {
   return FOREIGN_DUMP.test(failure) ? DUMP_REFUSED : failure
-}
-
-function wasHeldUp({ sentAtMs, answeredAtMs }: Delivery): boolean {
-  return answeredAtMs - sentAtMs > HELD_UP_MS
 }
 
 function isGone({ piece, draft }: Write): boolean {

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../engine/bytes.ts'
+import type { RespValue } from '../../engine/resp/reply-value.ts'
 import { sameAddress } from '../../explorer/address.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
@@ -8,7 +9,7 @@ import { Digest } from './digest.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { inPortions } from './portions.ts'
 import { streamValues } from './read-stream.ts'
-import { type Ask, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, FIRST_COUNT, isUnavailable, isUnknownCommand, itemsIn, listIn, nextCount, withFieldExpiries } from './replies.ts'
+import { type Ask, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, FIRST_COUNT, isExpiryVague, isUnavailable, isUnknownCommand, itemsIn, listIn, nextCount, withFieldExpiries } from './replies.ts'
 import { CHANGED, KeyTrouble } from './trouble.ts'
 
 /** A key that a first look has found. */
@@ -27,6 +28,7 @@ export interface Sighting {
 const SCANS: ReadonlyMap<string, string> = new Map([['hash', 'HSCAN'], ['set', 'SSCAN'], ['zset', 'ZSCAN']])
 /** The types of modules can only be read at once. */
 const MOST_DUMP_BYTES = 8 * 1024 * 1024
+const MOST_EXPIRY_READS = 3
 
 /** Reads keys with several commands each, over connections of its own, which WATCH needs. */
 export class PieceReader {
@@ -116,12 +118,18 @@ async function digestOf(values: AsyncIterable<Value>): Promise<Digest> {
 }
 
 function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection, { at, isAsked }: Sighting): Ask {
-  const together: Ask['together'] = async (commands) => {
+  const together = async (commands: readonly Command[], readCount = 1): Promise<RespValue[]> => {
     if (isHalted()) throw new KeyTrouble('the job was stopped in the middle of this key', 'skipped')
-    const all = await reach.paceOf(at).take(speed, commands.length, () => connection.pipeline(isAsked ? commands.flatMap((command) => [['ASKING'], command]) : commands))
+    let sentAtMs = 0
+    const all = await reach.paceOf(at).take(speed, commands.length, () => {
+      sentAtMs = performance.now()
+      return connection.pipeline(isAsked ? commands.flatMap((command) => [['ASKING'], command]) : commands)
+    })
     const replies = isAsked ? all.filter((_, index) => index % 2 === 1) : all
     for (const reply of replies) if (reply.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
-    return replies
+    if (!commands.some(([name], index) => (name === 'PTTL' || name === 'HPTTL') && isExpiryVague(replies[index], performance.now() - sentAtMs))) return replies
+    if (readCount === MOST_EXPIRY_READS) throw new KeyTrouble('the server answers too slowly to tell when it expires')
+    return together(commands, readCount + 1)
   }
   return Object.assign(async (command: Command) => (await together([command]))[0]!, { together })
 }

@@ -15,6 +15,8 @@ export const FIRST_COUNT = 16
 const MOST_COUNT = 2000
 /** The TTL of a key or field that doesn't exist. */
 const MISSING = '-2'
+/** By how much an expiry that was read may be later than the key's own. */
+const READ_TOLERANCE_MS = 2000
 
 export function itemsIn(reply: RespValue | undefined): readonly RespValue[] {
   return replyItems(reply) ?? senseless()
@@ -38,6 +40,11 @@ export function expiryIn(pttl: RespValue | undefined, answeredAtMs = Date.now())
   if (bytesIn(pttl) === MISSING) throw new KeyTrouble('', 'gone')
   const ttlMs = Number(bytesIn(pttl))
   return ttlMs < 0 ? undefined : answeredAtMs + ttlMs
+}
+
+/** A TTL counts from some time between the question and the answer. @param reply to PTTL or HPTTL */
+export function isExpiryVague(reply: RespValue | undefined, tookMs: number): boolean {
+  return tookMs > READ_TOLERANCE_MS && (replyItems(reply) ?? [reply]).some((ttl) => Number(replyBytes(ttl)) >= 0)
 }
 
 /** Fields of a hash can expire from Redis 7.4 and Valkey 9 on. */

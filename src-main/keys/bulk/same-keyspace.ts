@@ -1,9 +1,14 @@
+import { randomUUID } from 'node:crypto'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { sameAddress } from '../../explorer/address.ts'
 import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
+import { ask } from './ask.ts'
 import { BulkRefusal } from './trouble.ts'
+
+const PROBED_STEMS = 8
+const PROBE_TTL_MS = '60000'
 
 /**
  * Whether two ways lead to the same keys. Addresses say little: one server has several, and two tunnels may end at the same one.
@@ -25,6 +30,24 @@ export async function isSameKeyspace(one: Reach, other: Reach): Promise<boolean 
   } catch (error) {
     throw error instanceof ConnectFailure ? new BulkRefusal(error.message) : error
   }
+}
+
+/**
+ * Settles it by a key that the target gets for a moment. Its name may have to begin like an existing key's, for an ACL pattern such as `app:*`.
+ * @returns undefined if no such key can be written and read, or the source is a replica, which may lag
+ */
+export async function showsKeyOf(source: Reach, target: Reach): Promise<boolean | undefined> {
+  const [from, to] = [source.primaries[0], target.primaries[0]]
+  if (from === undefined || to === undefined || source.keyspace.fromReplica === true) return undefined
+  const stems = (await ask(source, from, Array.from({ length: PROBED_STEMS }, () => ['RANDOMKEY']))).flatMap((reply) => replyBytes(reply) ?? [])
+  for (const stem of ['', ...stems]) {
+    const key = `${stem}slotscope:draft:${randomUUID()}`
+    if (replyBytes((await ask(target, to, [['SET', key, '', 'PX', PROBE_TTL_MS]]))[0]) !== 'OK') continue
+    const [found] = await ask(source, from, [['EXISTS', key]])
+    const [kept] = await ask(target, to, [['EXISTS', key], ['PEXPIRE', key, '0']])
+    if (found?.type === 'integer' && replyBytes(kept) === '1') return found.value > 0
+  }
+  return undefined
 }
 
 /** A replica has its primary's replication id. Empty for a user without INFO. */

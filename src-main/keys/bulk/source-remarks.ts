@@ -5,10 +5,10 @@ import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
-import { ask } from './evictions.ts'
+import { ask } from './ask.ts'
 import type { Job } from './job.ts'
 import { isUnknownCommand } from './replies.ts'
-import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
+import { hasOtherHistory, type SourceState, stateAt, wereReset, wipesBetween } from './source-state.ts'
 
 const MOST_NAMED = 32
 /** Without INFO, a smaller fall is put down to clients and expiries. */
@@ -51,13 +51,13 @@ async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
 /** Redis 8 empties a database at once, but counts the FLUSHALL or FLUSHDB only when the memory is freed. So a fall in keys waits for that. */
 async function stateAfter(source: Reach, before: SourceState): Promise<SourceState | undefined> {
   const now = await stateAt(source, before.node)
-  if (now?.wipeCounts === undefined || wipesBetween(before, now).length > 0 || !((now.keyCount ?? NaN) < (before.keyCount ?? NaN) * LEAST_KEPT_SHARE)) return now
+  if (now?.callCounts === undefined || wipesBetween(before, now).length > 0 || !((now.keyCount ?? NaN) < (before.keyCount ?? NaN) * LEAST_KEPT_SHARE)) return now
   for (let poll = 0; poll < MOST_FREEING_POLLS; poll++) {
     const [memory] = await ask(source, before.node, [['INFO', 'memory']])
     await sleep(FREEING_POLL_MS)
     if (!/^lazyfree_pending_objects:[1-9]/m.test(replyBytes(memory) ?? '')) return stateAt(source, before.node)
   }
-  return { ...now, wipeCounts: undefined }
+  return { ...now, callCounts: undefined }
 }
 
 /** A server that doesn't know HPTTL is read as one whose fields can't expire, but the command may only be renamed. */
@@ -66,11 +66,12 @@ async function unreadFieldExpiries(job: Job, { node, hasExpiringFields }: Source
   return reply?.type === 'error' && isUnknownCommand(reply.message) ? ['This server has hash fields that expire, but no HPTTL, so their expiries are missing.'] : []
 }
 
-function replicaGaps({ node, replication }: SourceState, { replication: now }: SourceState): string[] {
+function replicaGaps(before: SourceState, now: SourceState): string[] {
+  const { node, replication } = before
   if (node.role === 'replica' && replication === undefined) return ['This server is a replica, and without INFO it can’t be checked whether it has its primary’s keys.']
   if (node.role !== 'replica' || replication?.link === undefined) return []
   if (replication.link.state !== 'connected' && replication.link.downSeconds === undefined) return ['This replica has never finished a sync with its primary, so keys may be missing.']
-  return now === undefined || [now.historyId, now.earlier?.historyId].includes(replication.historyId) ? [] : ['This replica took other data from a primary while it was read, so keys may be missing.']
+  return hasOtherHistory(before, now) ? ['This replica took other data from a primary while it was read, so keys may be missing.'] : []
 }
 
 function losses(before: SourceState, now: SourceState): string[] {
@@ -78,7 +79,7 @@ function losses(before: SourceState, now: SourceState): string[] {
   const evictedCount = (now.evictedCount ?? NaN) - (before.evictedCount ?? NaN)
   const wipes = wipesBetween(before, now)
   const [countBefore = NaN, countNow = NaN] = [before.keyCount, now.keyCount]
-  const isTold = evictedCount >= 0 && before.wipeCounts !== undefined && now.wipeCounts !== undefined
+  const isTold = evictedCount >= 0 && before.callCounts !== undefined && now.callCounts !== undefined && !wereReset(before.callCounts, now.callCounts)
   return [
     ...(evictedCount > 0 ? [`Keys that this server evicted while it was read, since its memory was full: ${figure(evictedCount)}.`] : []),
     ...wipes.map((name) => `${name} ran on this server while it was read, so keys may be missing or be from another database.`),

@@ -5,25 +5,39 @@ import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { ReplicationFacts } from '../../explorer/replication/replication-data.ts'
 import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
-import { ask, wholeIn } from './evictions.ts'
+import { ask, wholeIn } from './ask.ts'
 
 /** Commands that take all keys of a database away at once. */
 const WIPING = ['FLUSHALL', 'FLUSHDB', 'SWAPDB']
+const CALLS = 'cmdstat_'
 
 /** What a node says of the ways in which it loses keys. What it doesn't say is undefined. */
 export interface SourceState {
   readonly node: NodeLabel
   readonly keyCount: number | undefined
   readonly evictedCount: number | undefined
-  /** How often each of those commands has run. */
-  readonly wipeCounts: ReadonlyMap<string, number> | undefined
+  /** How often each command has run, by its name in INFO. */
+  readonly callCounts: ReadonlyMap<string, number> | undefined
   readonly replication: ReplicationFacts | undefined
   /** Whether it has hashes whose fields expire. */
   readonly hasExpiringFields: boolean
 }
 
+/** The commands that have emptied or exchanged the database. */
 export function wipesBetween(before: SourceState, now: SourceState): string[] {
-  return [...(now.wipeCounts ?? [])].filter(([name, count]) => count > (before.wipeCounts?.get(name) ?? Infinity)).map(([name]) => name)
+  const hasRun = (name: string): boolean => before.callCounts !== undefined && (now.callCounts?.get(asciiLower(name)) ?? 0) > (before.callCounts.get(asciiLower(name)) ?? 0)
+  // A primary also gets a new replication id when its first replica comes, so the id alone says nothing.
+  const wasReplicaMeanwhile = before.replication?.link === undefined && now.replication?.link === undefined && (hasRun('REPLICAOF') || hasRun('SLAVEOF'))
+  return [...WIPING.filter(hasRun), ...(wasReplicaMeanwhile && hasOtherHistory(before, now) ? ['REPLICAOF'] : [])]
+}
+
+export function hasOtherHistory({ replication: before }: SourceState, { replication: now }: SourceState): boolean {
+  return before !== undefined && now !== undefined && ![now.historyId, now.earlier?.historyId].includes(before.historyId)
+}
+
+/** By CONFIG RESETSTAT or a restart. Then no counter tells what has happened in between. */
+export function wereReset(before: SourceState['callCounts'], now: SourceState['callCounts']): boolean {
+  return before !== undefined && now !== undefined && [...before].some(([name, count]) => (now.get(name) ?? 0) < count)
 }
 
 /** @returns undefined if the node doesn't answer */
@@ -31,11 +45,11 @@ export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceStat
   const [size, ...sections] = await ask(reach, node, [['DBSIZE'], ['INFO', 'stats'], ['INFO', 'replication'], ['INFO', 'keyspace'], ['INFO', 'commandstats']])
   if (size === undefined) return undefined
   const info = parseInfoFields(sections.map((section) => replyBytes(section) ?? '').join('\r\n'))
-  const callsOf = (name: string): number => Number(/^calls=(\d+)/.exec(info.get(`cmdstat_${asciiLower(name)}`) ?? '')?.[1] ?? 0)
+  const calls = [...info].filter(([name]) => name.startsWith(CALLS)).map(([name, text]) => [name.slice(CALLS.length), Number(/^calls=(\d+)/.exec(text)?.[1] ?? 0)] as const)
   const replication = replicationFactsIn(info)
   return {
     node, replication, keyCount: wholeIn(replyBytes(size)), evictedCount: wholeIn(info.get('evicted_keys')),
     hasExpiringFields: /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(info.get(`db${reach.keyspace.db}`) ?? ''),
-    wipeCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(WIPING.map((name) => [name, callsOf(name)])),
+    callCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(calls),
   }
 }

@@ -1,8 +1,7 @@
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { Job } from './job.ts'
-import { type SourceState, stateAt, wipesBetween } from './source-state.ts'
+import { hasOtherHistory, type SourceState, stateAt, wipesBetween } from './source-state.ts'
 
-const SWAPPED = 'SWAPDB ran on this server, so the database may hold other keys than those that the job was confirmed for.'
 const RESYNCED = 'This replica has copied other data since its keys were counted.'
 
 /** Call it when a dialog begins to count, and its result before the job starts. That gives the reason if the database may have been exchanged. */
@@ -13,13 +12,18 @@ export function watchForSwap(reach: Reach): () => Promise<string | undefined> {
   return async () => {
     const [before, now] = [await first, await stateAt(reach, node)]
     if (before === undefined || now === undefined) return undefined
-    return wipesBetween(before, now).includes('SWAPDB') ? SWAPPED : hasCopiedOtherData(before, now) ? RESYNCED : undefined
+    return whyExchanged(wipesBetween(before, now)) ?? (hasCopiedOtherData(before, now) ? RESYNCED : undefined)
   }
 }
 
 /** As when its primary has come back empty. */
-function hasCopiedOtherData({ replication: before }: SourceState, { replication: now }: SourceState): boolean {
-  return before?.link !== undefined && now?.link !== undefined && ![now.historyId, now.earlier?.historyId].includes(before.historyId)
+function hasCopiedOtherData(before: SourceState, now: SourceState): boolean {
+  return before.replication?.link !== undefined && hasOtherHistory(before, now)
+}
+
+function whyExchanged(wipes: readonly string[]): string | undefined {
+  const name = wipes.find((each) => each === 'SWAPDB' || each === 'REPLICAOF')
+  return name && `${name} ran on this server, so the database may hold other keys than those that the job was confirmed for.`
 }
 
 /** Notices commands that empty or exchange the database that a job writes to. */
@@ -35,13 +39,14 @@ export class WipeWatch {
   static async begin(job: Job): Promise<WipeWatch> {
     const { reach } = job.writer
     const states = await Promise.all(reach.primaries.map((node) => stateAt(reach, node)))
-    return new WipeWatch(job, states.flatMap((state) => (state?.wipeCounts === undefined ? [] : [state])))
+    return new WipeWatch(job, states.flatMap((state) => (state?.callCounts === undefined ? [] : [state])))
   }
 
-  /** After SWAPDB the same socket leads to other keys. Clusters don't have that command. */
+  /** After SWAPDB or REPLICAOF the same socket leads to other keys. Clusters don't have these commands. */
   async stopIfSwapped(): Promise<void> {
     if (this.#job.writer.reach.topology.kind === 'cluster') return
-    if ((await this.#wipes()).some(({ name }) => name === 'SWAPDB')) this.#job.abort(SWAPPED)
+    const why = whyExchanged((await this.#wipes()).map(({ name }) => name))
+    if (why !== undefined) this.#job.abort(why)
   }
 
   async end(): Promise<void> {

@@ -5,7 +5,7 @@ import { ExportFile } from './export-file.ts'
 import { exportKeys } from './export-keys.ts'
 import { importKeys, refuseUnreadable } from './import-keys.ts'
 import type { Job, JobOptions } from './job.ts'
-import { isSameKeyspace } from './same-keyspace.ts'
+import { isSameKeyspace, showsKeyOf } from './same-keyspace.ts'
 import type { Spool } from './spool.ts'
 import { BulkRefusal } from './trouble.ts'
 
@@ -17,9 +17,12 @@ export async function workOf({ order, source, target }: JobOptions, takeSpool: (
     case 'expire':
       return (job) => expireKeys(job, order.filter, order.seconds)
     case 'copy': {
-      const isSame = await isSameKeyspace(source, target!)
       const keepsNames = bytesFromExact(order.oldPrefix) === bytesFromExact(order.newPrefix)
+      // Each key would be written back as it was read a moment before, and undo what clients wrote meanwhile.
+      const mustKnow = keepsNames && order.replaces
+      const isSame = (await isSameKeyspace(source, target!)) ?? (mustKnow ? await showsKeyOf(source, target!) : undefined)
       if (isSame === true && keepsNames) throw new BulkRefusal('each key would be copied onto itself; choose another prefix, database or server')
+      if (isSame === undefined && mustKnow) throw new BulkRefusal('it can’t be told whether source and target are one server; copy without replacing keys, or connect to both as a user with INFO')
       // In doubt the copy must not copy its own copies. With the same names there are none.
       return (job) => copyKeys(job, order, isSame ?? !keepsNames)
     }

@@ -5,7 +5,7 @@ import type { Command, Delivery } from './courier.ts'
 import { leastLength } from './draft.ts'
 import { EvictionWatch } from './evictions.ts'
 import type { Job } from './job.ts'
-import { KeyWriter, type WriteResult, type Written } from './key-writer.ts'
+import { KeyWriter, WRITE_TOLERANCE_MS, type WriteResult, type Written } from './key-writer.ts'
 import type { Origin } from './ledger.ts'
 import { WipeWatch } from './wipe-watch.ts'
 
@@ -16,8 +16,6 @@ const ENTRY_BYTES = 256
 const KEYS_AT_ONCE = 500
 /** How many keys of each early reading are read once more at the end. */
 const SAMPLE_COUNT = 1000
-/** A TTL begins when the node runs the command, which is a little after it was sent. */
-const EXPIRY_TOLERANCE_MS = 5000
 /** The clocks of two machines don't run at quite the same rate. */
 const CLOCK_SLACK_MS = 250
 
@@ -134,5 +132,5 @@ function questionsAbout({ key, type, length }: Written): Command[] {
 
 function hasExpiry({ expiresAtMs }: Written, ttlMs: number, { sentAtMs, answeredAtMs }: Delivery): boolean {
   if (expiresAtMs === undefined || ttlMs === -1) return expiresAtMs === undefined && ttlMs === -1
-  return sentAtMs + ttlMs - EXPIRY_TOLERANCE_MS <= expiresAtMs && expiresAtMs <= answeredAtMs + ttlMs + EXPIRY_TOLERANCE_MS
+  return sentAtMs + ttlMs - WRITE_TOLERANCE_MS <= expiresAtMs && expiresAtMs <= answeredAtMs + ttlMs + WRITE_TOLERANCE_MS
 }

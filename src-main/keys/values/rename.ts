@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
-import { FOREIGN_DUMP } from '../bulk/key-writer.ts'
+import { FOREIGN_DUMP, WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { type Clip, clipOf, isWhole, readClipped } from './clipped-read.ts'
@@ -99,11 +99,16 @@ async function finish(source: KeyLine, target: KeyLine, original: Original): Pro
   const { head, dump, deletion } = original
   const copy = await readHead(target)
   if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
-  if (copy.type !== head.type || copy.length !== head.length) return 'both'
+  if (copy.type !== head.type || copy.length !== head.length || outlives(copy, original)) return 'both'
   const sameExpiry = await expiryCheck(source, original)
   if (sameExpiry === undefined) return 'both'
   const checks = [sameExpiry, { command: ['DUMP', source.key], version: dump.version, otherwise: 'both' } as const]
   return writeChecked(source, { checks, writes: [deletion], withoutTransaction: () => deleteUnwatched(source, target, original) })
+}
+
+/** A TTL counts from when the node runs RESTORE, which may have waited there. */
+function outlives({ ttlMs: copyTtlMs = -1 }: KeyHead, { ttlMs, askedAtMs }: Original): boolean {
+  return ttlMs !== -1 && performance.now() + copyTtlMs > askedAtMs + ttlMs + WRITE_TOLERANCE_MS
 }
 
 /** Deletes a copy that is not good enough, unless the original has gone meanwhile. */

@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { sameAddress } from '../../explorer/address.ts'
 import { displayText } from '../../explorer/display-text.ts'
 import { bytesFromExact } from '../../explorer/exact-text.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
@@ -112,13 +113,15 @@ export class NodeScan {
   async #keep(keys: Bytes[], command: Bytes, isKept: (answer: Bytes | undefined) => boolean): Promise<Bytes[]> {
     const outcomes = await sendRouted(this.#reach, keys.map((key) => ({ key, args: [command, key] })), { first: this.#node, speed: this.#speed() })
     return keys.filter((_, index) => {
-      const { reply, fate } = outcomes[index]!
+      const { reply, fate, at, isAsked } = outcomes[index]!
       if (reply.type === 'error' && FORBIDDEN_KEY.test(reply.message)) {
         this.forbiddenCount++
         return false
       }
       if (reply.type === 'error') throw new ScanRefusal(reply.message, fate === 'answered' ? undefined : true)
-      return isKept(replyBytes(reply))
+      // A key on a node that doesn't serve its slot can't be asked about. It stays, so that a job reports it as it would without the filter.
+      const isStray = !isAsked && !sameAddress(at!, this.#node) && ['none', '-2'].includes(replyBytes(reply) ?? '')
+      return isStray || isKept(replyBytes(reply))
     })
   }
 }

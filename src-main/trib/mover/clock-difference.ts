@@ -1,4 +1,4 @@
-import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { unixTimeMs } from '../../explorer/server-time.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const SAMPLES = 5
@@ -19,10 +19,4 @@ export async function clockDifferenceMs(source: TribNode, target: TribNode): Pro
     if (tookMs < best.tookMs) best = { tookMs, differenceMs: there - here }
   }
   return Math.abs(best.differenceMs) <= best.tookMs + 1 ? 0 : Math.round(best.differenceMs)
-}
-
-/** Of a reply to TIME. */
-export function unixTimeMs(reply: RespValue): number | undefined {
-  const [seconds, micros] = (replyItems(reply) ?? []).map((item) => Number(replyBytes(item)))
-  return seconds === undefined || micros === undefined ? undefined : seconds * 1000 + micros / 1000
 }

@@ -1,4 +1,5 @@
-import { clockDifferenceMs, unixTimeMs } from '../mover/clock-difference.ts'
+import { unixTimeMs } from '../../explorer/server-time.ts'
+import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import { TribRefusal } from '../refusal.ts'
 import { durationText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'

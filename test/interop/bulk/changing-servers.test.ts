@@ -93,6 +93,18 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     expect(Math.abs(storedMs - expiresAtMs)).toBeLessThan(1100)
   })
 
+  it('replaces no key by itself, also where neither user may ask which server it is', async () => {
+    const [one, other] = await Promise.all([lab.standalone(KIND), lab.standalone(KIND)])
+    await one.client.set('app:1', 'v')
+    const RULES = '~app:* +@read +@write +hello +ping'
+    const id = await lab.connectAs(one, RULES)
+    const copyTo = (targetId: string) => lab.page.call('bulk.start', { connectionId: id, order: { kind: 'copy', filter: ALL, targetId, oldPrefix: '', newPrefix: '', replaces: true }, speed: 'fast' })
+    expect(await copyTo(await lab.connect(one.port, { host: 'localhost' }))).toMatchObject({ ok: false, message: expect.stringContaining('onto itself') })
+    expect(await copyTo(await lab.connectAs(other, `${RULES} -set`))).toMatchObject({ ok: false, message: expect.stringContaining('whether source and target are one server') })
+    expect((await lab.copy(id, await lab.connectAs(other, RULES), { replaces: true })).total.done).toBe(1)
+    expect([await one.client.keys('*'), await other.client.keys('*')]).toEqual([['app:1'], ['app:1']])
+  })
+
   it('reports rows above the header, and refuses joined exports of two databases', async () => {
     const { id, client } = await lab.standalone(KIND)
     const job = await lab.import(id, Buffer.from('My keys,\na,1\nkey,value\nz,2\n'))

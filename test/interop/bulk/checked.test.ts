@@ -286,6 +286,8 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
       await nodes[0]!.pipeline().asking().set('app:{a}', 'stray').call('CLUSTER', 'SETSLOT', 15_495, 'STABLE').exec()
       const { job } = await lab.export(id)
       expect([job.state, await lab.reasons(job)]).toEqual(['incomplete', [containing('app:{a}: it is on a node that does not serve its slot')]])
+      const filtered = await lab.run(id, { kind: 'delete', filter: { pattern: '', expiry: 'never' } })
+      expect([filtered.state, await nodes[0]!.keys('*')]).toEqual(['incomplete', ['app:{a}']])
     })
   })
 })

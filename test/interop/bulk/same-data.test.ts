@@ -138,6 +138,29 @@ describe.skipIf(isKindMissing(KIND, 'jobs whose servers are exchanged'))('a job 
     expect(await lab.page.call('bulk.start', { connectionId, order: DELETE, speed: 'fast' })).toMatchObject({ ok: false, message: expect.stringContaining('SWAPDB ran') })
   })
 
+  it('when a primary copies other data and becomes a primary again', async () => {
+    const [server, other] = await Promise.all([filled(servers.server()), filled(servers.server('--repl-diskless-sync-delay', '0'), 9)])
+    const connectionId = await lab.connect(server.port)
+    await lab.page.value('bulk.preview', { previewId: 'migrated', connectionId, filter: { pattern: 'k*' }, speed: 'fast' })
+    await until('the keys are counted', () => lab.page.events('bulk.previewed').some(({ previewId, isOver }) => previewId === 'migrated' && isOver))
+    await server.call('replicaof', '127.0.0.1', other.port)
+    await until('it has the other keys', async () => (await server.text('info', 'replication')).includes('master_link_status:up'))
+    await server.call('replicaof', 'no', 'one')
+    await until('the delete is refused for it', async () => {
+      const started = await lab.page.call('bulk.start', { connectionId, order: DELETE, speed: 'fast' })
+      expect(started.ok).toBe(false)
+      return JSON.stringify(started).includes('REPLICAOF ran')
+    })
+    expect(await server.call('dbsize')).toBe(9)
+  })
+
+  it('and notices a FLUSHALL whose count was reset', async () => {
+    const server = await filled(servers.server())
+    const order = { kind: 'export', filter: { pattern: 'k*' }, format: 'jsonl', path: `${lab.home}/reset.jsonl` } as const
+    const job = await during(await lab.connect(server.port), order, () => Promise.all([server.call('flushall', 'sync'), server.call('config', 'resetstat')]))
+    expect(verdictOf(job)).toEqual(incompleteFor('INFO did not tell why'))
+  })
+
   it('when a replica copies an empty primary between the count and the confirmation', async () => {
     const [primary, empty] = await Promise.all([filled(servers.server(), 5), servers.server()])
     const replica = await servers.replicaOf(primary)

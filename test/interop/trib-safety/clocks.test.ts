@@ -1,27 +1,16 @@
 import { join } from 'node:path'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { freePorts } from '../../support/free-ports.ts'
+import { describe, expect, it } from 'vitest'
 import { isMissing } from '../../support/program.ts'
-import { type ServerKind, startNode, type TestNode } from '../../support/redis-nodes.ts'
+import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
+import { FAKETIME, startWithClock } from '../../support/wrong-clock.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
 import { fill } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
 const WHAT = 'a node whose clock is wrong'
-const FAKETIME = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/faketime/libfaketime.so.1`
 const NAMES = namesIn(100, 300)
-
-async function startWithClock(offset: string, kind: ServerKind = 'redis-8.8', args?: readonly string[]): Promise<TestNode> {
-  const [port] = await freePorts(1)
-  for (const [name, value] of Object.entries({ LD_PRELOAD: FAKETIME, FAKETIME: offset, DONT_FAKE_MONOTONIC: '1' })) vi.stubEnv(name, value)
-  const starting = startNode(kind, port!, args)
-  vi.unstubAllEnvs()
-  const node = await starting
-  onTestFinished(() => node.stop())
-  return node
-}
 
 it.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT)).each([['+400s', 'ahead of'], ['-400s', 'behind']])('keys keep their time to live at a target whose clock is off by %s', async (offset, words) => {
   const { cluster, source } = await threePrimaries('redis-8.8')

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../../../engine/resp/reply-value.ts'
-import { unixTimeMs } from '../../mover/clock-difference.ts'
+import { unixTimeMs } from '../../../explorer/server-time.ts'
 import { LATEST_END_MS } from '../../mover/far-expiries.ts'
 import { commandFailed, PATIENT_MS } from '../../mover/slot-commands.ts'
 import { keyText } from '../../transcript/key-text.ts'
