@@ -82,8 +82,12 @@ describe('pods', () => {
 
   it('fail over before they stop, with time to wait for a replica', () => {
     const { containers, terminationGracePeriodSeconds } = setOf(PLANNED).spec!.template.spec!
-    expect(containers[0]!.lifecycle?.preStop?.exec?.command).toContain('/etc/cluster/pre-stop.sh')
+    expect(containers[0]!.lifecycle?.preStop).toMatchObject({ exec: { command: expect.arrayContaining(['/etc/cluster/pre-stop.sh']) } })
     expect(terminationGracePeriodSeconds).toBeGreaterThan(120)
+  })
+
+  it('are ready when the probe script says so, and not at the first PONG', () => {
+    expect(setOf(PLANNED).spec!.template.spec!.containers[0]!.readinessProbe!.exec!.command!.join(' ')).toMatch(/probe\.sh ready 6379$/)
   })
 
   it('of a shard must be on different hosts, unless the user allows otherwise', () => {

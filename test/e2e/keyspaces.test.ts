@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { fillDatabase, keyCounts, KeyspaceServers, PASSWORDS } from '../interop/keyspaces/keyspace-lab.ts'
 import { CHROMIUM, terminalText } from '../support/browser.ts'
 import { isMissing } from '../support/program.ts'
@@ -26,6 +26,8 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
     page = (await workbench.visit(LOOK)).page
     page.setDefaultTimeout(WAIT.timeout)
   }, 120_000)
+  // A dialog that stayed open would fail the next case.
+  afterEach(() => page.keyboard.press('Escape'))
   afterAll(async () => {
     await workbench?.close()
     await servers.close()
@@ -96,7 +98,6 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
     await at('keys-page-bulk').click()
     await at('bulk-again').click()
     await shows('destination-writes', 'database 3')
-    await page.keyboard.press('Escape')
   })
 
   it('says what a copy of all keys leaves out, and copies to another database whatever a second window chooses', async () => {
@@ -116,7 +117,6 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
   it('asks for the name when the pattern for all keys is in quotes', async () => {
     await propose('delete', '"*"')
     expect([await at('bulk-name').count(), await at('bulk-start').isDisabled()]).toEqual([1, true])
-    await page.keyboard.press('Escape')
   })
 
   it('lets no import start while its file is still being checked', async () => {
@@ -127,7 +127,6 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
     await at('bulk-file').setInputFiles({ name: 'many.csv', mimeType: 'text/csv', buffer: Buffer.from(`key,value\n${rows}`) })
     await page.locator('[data-testid=bulk-preview][data-over=true]').waitFor({ timeout: 60_000 })
     expect([await page.locator('body').getAttribute('data-was-early'), await at('bulk-start').isEnabled()]).toEqual([null, true])
-    await page.keyboard.press('Escape')
   })
 
   it('offers the replica when the primary is down', async () => {
@@ -160,5 +159,13 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
     await picturesOf(page, 'keyspace-new-key')
     await at('value-dialog-submit').click()
     await expect.poll(() => Promise.all([orders, cache].map(keyCounts)), WAIT).toEqual([{}, { 0: 1 }])
+  })
+
+  it('names the primary in a bulk delete, also for the plain address of a replica', async () => {
+    const written = await servers.server()
+    await fillDatabase(written, 0, 'session:', 7)
+    await connect(`127.0.0.1:${(await servers.replicaOf(written)).port}`)
+    await propose('delete', 'session:*')
+    await shows('bulk-dialog', `They are deleted from 127.0.0.1:${written.port}.`)
   })
 })

@@ -226,9 +226,10 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
     it('deletes and removes where UNLINK and LSET are renamed', async () => {
       const server = await oneServer(kind, '--rename-command', 'UNLINK', 'other1', '--rename-command', 'LSET', 'other2')
       const { edit, remove } = await connectAs([server], ['~*', '+@all'])
+      await server.call('RPUSH', 'l', 'a')
+      expect([await edit('l', { kind: 'delete' }), await server.call('DBSIZE')]).toEqual(['done', 0])
       await server.call('RPUSH', 'l', 'a', 'b', 'a')
       expect([await remove('l', item(2)), await server.call('LRANGE', 'l', 0, -1)]).toEqual(['done', ['a', 'b']])
-      expect([await edit('l', { kind: 'delete' }), await server.call('DBSIZE')]).toEqual(['done', 0])
     })
 
     it.each([['scripts', ['~*', '+@all']], ['transactions', ['~*', '+@all', '-@scripting']], ['neither', READ_WRITE]])('a full server lets a user with %s remove, and loses nothing to a refused change', async (has, rules) => {

@@ -65,13 +65,21 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
     })
 
     it('never publishes a stream that lost entries while it was built', async () => {
-      await redis.client.config('SET', 'maxmemory-policy', 'allkeys-random', 'maxmemory', String((await figureOf(redis.client, 'used_memory')) + 500_000))
+      const maxBytes = (await figureOf(redis.client, 'used_memory')) + 500_000
       const entries = range(20).map((index) => [`${index + 1}-0`, ['f', 'x'.repeat(1000)]])
-      const job = await lab.import(redis.id, linesOf(range(300).map((index) => ({ key: `s:${index}`, type: 'stream', value: { entries } }))))
-      await redis.client.config('SET', 'maxmemory', '0')
-      const lengths = await Promise.all((await redis.client.keys('*')).map((key) => redis.client.xlen(key)))
-      expect([lengths.filter((length) => length !== 20), job.state, job.total.gone]).toEqual([[], 'incomplete', 0])
-      expect((await lab.reasons(job)).join()).toContain('a part of its value was lost')
+      const states: string[] = []
+      const reasons: string[] = []
+      // A short stream is soon evicted in its turn, so one look at the end would often miss it.
+      for (const round of range(8)) {
+        await redis.client.config('SET', 'maxmemory-policy', 'allkeys-random', 'maxmemory', String(maxBytes))
+        const job = await lab.import(redis.id, linesOf(range(80).map((index) => ({ key: `s:${round}:${index}`, type: 'stream', value: { entries } }))))
+        await redis.client.config('SET', 'maxmemory', '0')
+        const lengths = await Promise.all((await redis.client.keys('*')).map((key) => redis.client.xlen(key)))
+        expect([lengths.filter((length) => length !== 20), job.total.gone]).toEqual([[], 0])
+        states.push(job.state)
+        reasons.push(...(await lab.reasons(job)))
+      }
+      expect([states, reasons.join()]).toEqual([Array(8).fill('incomplete'), containing('a part of its value was lost')])
     })
   })
 
@@ -143,7 +151,9 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
       await redis.client.call('XNACK', 's', 'g', 'FAIL', 'IDS', 1, '2-0')
       await redis.client.call('XCFGSET', 's', 'IDMP-DURATION', 5000, 'IDMP-MAXSIZE', 500)
       const { file } = await lab.export(redis.id)
-      expect(verdictOf(await lab.import(redis.id, file, true))).toEqual(['complete', 'Consumers of streams whose idle time begins anew: 1.'])
+      const job = await lab.import(redis.id, file, true)
+      expect(await lab.reasons(job)).toEqual([])
+      expect(verdictOf(job)).toEqual(['complete', 'Consumers of streams whose idle time begins anew: 1.'])
       expect(await pendingOf(redis)).toEqual([['1-0', '', -1, expect.closeTo(2 ** 63, -5)], ['2-0', '', -1, 1], ['3-0', 'c', expect.any(Number), 1]])
       expect([await infoOf(redis), await redis.client.xinfo('CONSUMERS', 's', 'g')]).toMatchObject([{ 'idmp-duration': 5000, 'idmp-maxsize': 500 }, { length: 1 }])
       expect(verdictOf(await lab.import(valkey.id, file))).toEqual(['incomplete', containing('idle time'), containing('no XCFGSET: 1.'), containing('no XNACK: 2.')])
@@ -159,7 +169,9 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
 
     it('writes them to Redis 6.2', async () => {
       await fillRead()
-      expect(verdictOf(await lab.copy(redis.id, old.id))).toEqual(['complete', containing('element by element'), containing('idle time'), containing('without their counters')])
+      const job = await lab.copy(redis.id, old.id)
+      expect(await lab.reasons(job)).toEqual([])
+      expect(verdictOf(job)).toEqual(['complete', containing('element by element'), containing('idle time'), containing('without their counters')])
       expect([await infoOf(old), await pendingOf(old)]).toMatchObject([{ length: 3, groups: 1 }, { length: 3 }])
     })
   })

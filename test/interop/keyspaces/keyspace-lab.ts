@@ -63,6 +63,11 @@ export function askSentinel(port: number, ...args: string[]): Promise<unknown> {
   return askOnce(port, PASSWORDS.sentinels, 'sentinel', ...args)
 }
 
+/** From now on, the servers' password opens the sentinel, too. */
+export async function shareServersPassword(sentinelPort: number): Promise<void> {
+  await askOnce(sentinelPort, PASSWORDS.sentinels, 'acl', 'setuser', 'default', `>${PASSWORDS.servers}`)
+}
+
 /** On a connection of its own, since a failover ends all others. */
 function askOnce(port: number, password: string, name: string, ...args: string[]): Promise<unknown> {
   const client = new Redis({ port, host: '127.0.0.1', username: 'default', password, retryStrategy: () => null, enableReadyCheck: false }).on('error', () => undefined)

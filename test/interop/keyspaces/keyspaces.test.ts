@@ -10,7 +10,7 @@ import { type Running, slotscope, startSlotscope } from '../../support/program.t
 import { type TestNode, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing, type RealKind } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
-import { askSentinel, failOver, fillDatabase, keyCounts, KeyspaceServers, PASSWORDS } from './keyspace-lab.ts'
+import { askSentinel, failOver, fillDatabase, keyCounts, KeyspaceServers, PASSWORDS, shareServersPassword } from './keyspace-lab.ts'
 
 /** Valkey 9 is the only kind whose clusters have databases. SLOTSCOPE_KIND names another for the rest. */
 const KIND = (process.env['SLOTSCOPE_KIND'] ?? 'valkey-9') as RealKind
@@ -310,10 +310,20 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
     })
   })
 
-  it('says which rows an address map needs when there is no cluster to search', async () => {
+  it('picks none of two groups by itself when one password opens all', async () => {
+    const [orders, cache] = await Promise.all([servers.locked(), servers.locked()])
+    const port = await servers.sentinel({ orders, cache })
+    await shareServersPassword(port)
+    const connectionId = await connect(port, { password: PASSWORDS.servers })
+    const refusal = await refusalOf(page.call('values.edit', { connectionId, key: 'k', edit: CREATE }))
+    expect([await keyCounts(orders), await keyCounts(cache), refusal]).toEqual([{}, {}, 'Choose a Sentinel group first: cache, orders.'])
+  })
+
+  it.each([['one password', { password: PASSWORDS.servers }], ['two passwords', LOGINS]])('says which rows an address map needs when there is no cluster to search, with %s', async (_, logins) => {
     const primary = await servers.locked()
     const port = await servers.sentinel({ hidden: primary })
+    if (!('sentinelPassword' in logins)) await shareServersPassword(port)
     await primary.crash()
-    expect(await refusalOf(page.call('connection.probe', { ...at(port), ...LOGINS }))).toBe(`Only the nodes of a cluster can be searched for. Type a row for each server that does not answer: 127.0.0.1:${primary.port}.`)
+    expect(await refusalOf(page.call('connection.probe', { ...at(port), ...logins }))).toBe(`Only the nodes of a cluster can be searched for. Type a row for each server that does not answer: 127.0.0.1:${primary.port}.`)
   })
 })

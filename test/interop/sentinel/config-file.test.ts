@@ -60,6 +60,7 @@ describe.skipIf(isKindMissing('redis-server', 'the file of a sentinel'))('sentin
     const id = await sentinel.call('SENTINEL', 'MYID')
     await sentinel.call('SENTINEL', 'SET', 'main', 'failover-timeout', 12345)
     await sentinel.end()
+    expect(sentinel.lines()).not.toContain(NEWER_DEFAULT)
     await sentinel.startAgain('redis-6.2')
     expect([await sentinel.call('SENTINEL', 'MYID'), await sentinel.call('SENTINEL', 'MASTER', 'main')]).toEqual([id, expect.arrayContaining(['12345'])])
   })

@@ -12,6 +12,13 @@ const library = (answer: string): string => `#!lua name=app\nredis.register_func
 const operationOf = ({ stdout }: { stdout: string }): string => /trib rollback (\S+)/.exec(stdout)![1]!
 
 describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live import', () => {
+  it('brings the functions of its source to each primary', async () => {
+    const { cluster, server, from } = await withServer()
+    await server.call('function', 'load', library('source'))
+    expectSuccess(await cluster.trib(...from, '--live', '--yes'))
+    expect(await Promise.all(cluster.nodes.map((node) => node.call('fcall', 'app', 0)))).toEqual(['source', 'source', 'source'])
+  })
+
   it('puts back the function library that it has replaced when it is rolled back', async () => {
     const { cluster, server, from } = await withServer()
     for (const node of cluster.nodes) await node.call('function', 'load', library('cluster'))

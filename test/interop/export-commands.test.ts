@@ -1,0 +1,29 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { startSandbox } from '../../src-main/library.ts'
+import { slotscope } from '../support/program.ts'
+
+const parent = mkdtempSync(join(tmpdir(), 'slotscope-export-'))
+afterAll(() => rmSync(parent, { recursive: true }))
+
+async function exported(format: string, ...args: string[]): Promise<string> {
+  const folder = join(mkdtempSync(join(parent, format)), 'cluster')
+  const { code, stderr } = await slotscope(['export', format, '--out', folder, ...args])
+  expect(code, stderr).toBe(0)
+  return folder
+}
+
+it('the export of a cluster that uses TLS has no port for plain text', async () => {
+  await using sandbox = await startSandbox({ replicas: 0, tls: true })
+  const folder = await exported('redis-conf', `127.0.0.1:${sandbox.addresses[0]!.port}`, '--tls', '--cacert', sandbox.tls!.caFile)
+  const lines = readFileSync(join(folder, 'conf/redis-7000.conf'), 'utf8').match(/^(port|tls-(port|cluster|replication)) .*/gm)
+  expect(lines).toEqual(['port 0', 'tls-port 7000', 'tls-cluster yes', 'tls-replication yes'])
+})
+
+it('a review without options reads all documents of a Kubernetes export', async () => {
+  const { code, stdout, stderr } = await slotscope(['review', await exported('kubernetes')])
+  expect(stdout + stderr).toContain('Primaries: 3. Replicas: 3.')
+  expect(code).toBe(0)
+})
