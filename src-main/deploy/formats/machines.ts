@@ -4,7 +4,7 @@ import type { ExportedFile } from '../export-data.ts'
 import type { AddressOf, PlannedNode } from '../placement.ts'
 import { createScript, waitReadyScript } from '../scripts/create-script.ts'
 import { preStopScript, failBackScript } from '../scripts/node-scripts.ts'
-import { allowSyncsScript, beforeStartScript } from '../scripts/recovery-scripts.ts'
+import { allowSyncsScript, beforeStartScript, CHOOSE_BY_HAND } from '../scripts/recovery-scripts.ts'
 import { commonScript } from '../scripts/script.ts'
 import { secretNames, secretsScripts } from '../scripts/secrets-script.ts'
 import { type Part, readme } from './readme.ts'
@@ -28,7 +28,10 @@ export interface MachineFormat {
 }
 
 const FAIL_BACK = 'The cluster stops if it loses a machine that has half of the primaries or more. `restart.sh` moves them back to their first machines. After a reboot or another failover, run `fail-back.sh`, which is beside `wait-ready.sh`.'
-const LOST_FILES = 'If a node has lost its files, repeat the commands under Start, on the first machine too. A replica takes over with its keys, and the empty node becomes a replica. Remove its old id with `slotscope trib forget`.'
+const LOST_FILES = [
+  'If a node has lost its files, repeat the commands under Start, on the first machine too. A replica takes over with its keys, and the empty node becomes a replica. Remove its old id with `slotscope trib forget`.',
+  `Where it is not certain which replica has the newest keys, none takes over, and \`create-cluster.sh\` says so. ${CHOOSE_BY_HAND}. Then repeat the commands under Start.`,
+]
 
 /** With several machines, each gets a folder that is named after its address. */
 export function machineFiles(deployment: Deployment, format: MachineFormat): ExportedFile[] {
@@ -43,7 +46,8 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
     connect: [[format.connect], `Applications start from ${nodes.slice(0, 3).map(hostAddress).join(', ')}.`],
     change: [`${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`, format.restart],
     stop: [[format.stop], `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`],
-    notes: [...format.notes, LOST_FILES, ...(isSpread ? [FAIL_BACK] : []), ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
+    recover: LOST_FILES,
+    notes: [...format.notes, ...(isSpread ? [FAIL_BACK] : []), ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
   })]
 }
 

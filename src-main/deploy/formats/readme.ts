@@ -9,12 +9,13 @@ export interface Manual {
   readonly connect: readonly Part[]
   readonly change: readonly Part[]
   readonly stop: readonly Part[]
+  readonly recover: readonly Part[]
   readonly notes: readonly string[]
 }
 
 const NO_SECRETS = 'These files have the shards, their slots and the main settings. They have no keys, ACL users, certificates or passwords.'
 
-export function readme(deployment: Deployment, { start, connect, change, stop, notes }: Manual): ExportedFile {
+export function readme(deployment: Deployment, { start, connect, change, stop, recover, notes }: Manual): ExportedFile {
   const { server, shards, nodes, warnings } = deployment
   const sections: readonly (readonly [string, readonly Part[]])[] = [
     ['Warnings', warnings.length === 0 ? [] : [list(warnings.map(({ text }) => text))]],
@@ -22,6 +23,7 @@ export function readme(deployment: Deployment, { start, connect, change, stop, n
     ['Connect', [...connect, ...tlsParts(deployment)]],
     ['Restart or change', change],
     ['Stop', stop],
+    ['Lost files', recover],
     ['Notes', [list([...notes, NO_SECRETS])]],
   ]
   const title = `# A ${server === 'valkey' ? 'Valkey' : 'Redis'} cluster: ${shards.length} primaries, ${nodes.length - shards.length} replicas`

@@ -29,7 +29,7 @@ fi
 for node in $NODES; do [ "$node" = "$FIRST" ] || must "$node" cluster meet "\${FIRST%:*}" "\${FIRST##*:}"; done
 IDS=$(for node in $NODES; do ask "$node" cluster myid; done)
 for node in $NODES; do wait_for "$node knows all nodes" knows_all "$node"; done
-for node in $NODES; do has_place "$node" || replace_lost_primary "$IDS" $NODES || :; done
+for node in $NODES; do has_place "$node" || replace_lost_primary "$IDS" $NODES || exit 1; done
 ${primaries.map((node) => `rejoin ${[node, ...replicas.filter(({ primaryIndex }) => primaryIndex === node.index)].map((each) => `"${addressOf(each)}"`).join(' ')}\n`).join('')}${replicas.map((node) => `follow "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
   for id in $NEW_REPLICAS; do wait_for "$node knows all replicas" knows_replica "$node" "$id"; done
 done

@@ -11,6 +11,8 @@ export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules tha
 export function startNodeScript(first = ''): DeployFile {
   return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`sh "$HERE/before-start.sh" "$@"
 SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null 2>&1 &
+# With a validity factor other than 0, a replica stands for election only after a sync. The priority tells the other scripts.
+if has_old_keys "$(setting dir "$@")"; then set -- "$@" --cluster-replica-validity-factor 10 --replica-priority 0; fi
 set -- "$@" --repl-diskless-sync-delay ${HELD_SYNC_SECONDS}
 ${first}[ -n "$REDIS_PASSWORD" ] || exec "$@"
 
@@ -41,14 +43,19 @@ esac
 }
 
 /** The primary is `$self`. */
-const FAIL_OVER = `has_offset() { [ "$(field "$1" slave_repl_offset info replication)" -ge "$2" ] 2>/dev/null; }
+const FAIL_OVER = `# Offsets can be compared only under the same replication id.
+has_all_writes() (
+  own=$(ask "$self" info replication) other=$(ask "$1" info replication)
+  has "$own" role:master && has "$other" "master_replid:$(echo "$own" | sed -n 's/^master_replid://p')" || exit 1
+  [ "$(echo "$other" | sed -n 's/^slave_repl_offset://p')" -ge "$2" ] 2>/dev/null
+)
 unpause() { ask "$self" client unpause >/dev/null; }
 
 # A replica loses its election if another one runs at the same moment, or if its last one was less than 4 node timeouts ago.
 # It can do without votes once the primary takes no writes and all earlier ones have arrived.
 take_over() {
   [ "$(ask "$self" client pause 20000 write)" = OK ] || return 1
-  within 3 has_offset "$1" "$(field "$self" master_repl_offset info replication)" || { unpause; return 1; }
+  within 3 has_all_writes "$1" "$(field "$self" master_repl_offset info replication)" || { unpause; return 1; }
   ask "$1" cluster failover takeover >/dev/null
   within 10 is_replica "$self"
 }

@@ -12,7 +12,8 @@ import { clusterScript } from './script.ts'
 export const HELD_SYNC_SECONDS = 2_147_483_647
 
 export function allowSyncsScript(): DeployFile {
-  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.', `self=$(own_address "$@")
+  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.', `self=$(own_address "$@")
+folder=$(setting dir "$@")
 
 has_place() {
   if is_replica "$self"; then [ "$(field "$self" master_link_status info replication)" = up ]; return; fi
@@ -28,8 +29,16 @@ allow() {
   [ "$(ask "$self" config set repl-diskless-sync-delay "\${usual:-0}")" = OK ]
 }
 
+# restore NAME DEFAULT SERVER CONF
+restore() (value=$(setting "$1" "$3" "$4"); [ "$(ask "$self" config set "$1" "\${value:-$2}")" = OK ])
+allow_failover() {
+  has_old_keys "$folder" || return 0
+  restore cluster-replica-validity-factor 10 "$@" && restore replica-priority 100 "$@" || return 1
+  for file in "$folder"/unsynced-*.hold; do mv "$file" "\${file%.hold}" || return 1; done
+}
+
 rounds=0
-until has_place && allow "$@"; do
+until has_place && allow_failover "$@" && allow "$@"; do
   # SERVER_PID ends early if the server runs as a daemon.
   kill -0 "$SERVER_PID" 2>/dev/null || within 30 is_live "$self" || exit 0
   rounds=$((rounds + 1))
@@ -47,9 +56,14 @@ refuse() { fail "The node in $folder has $1, and replicas would copy that. Resto
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
-else
-  # No server reads this file again, and this node gets its keys from a primary.
-  rm -f "$folder"/*/temp-*.incr
+elif has_stale_aof "$folder"; then
+  # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
+  for unsaved in "$folder"/*/temp-*.incr; do
+    aside=$folder/unsynced-$(date +%s).aof
+    while is_there "$aside" "$aside.hold"; do aside=$aside.1; done
+    mv "$unsaved" "$aside.hold"
+  done
+  echo "The node in $folder stopped before it had saved its last sync, so its keys are old. It takes no part in failovers until it has synced. The writes after that sync are in $aside.hold."
 fi
 `
 
@@ -60,34 +74,67 @@ export function exitWithKeys({ isPersistent }: Deployment): string {
   return `${REFUSE_WITHOUT_KEYS}${isPersistent ? '[ ! -s "$STATE" ] || exit 0\n' : ''}`
 }
 
-const BEST_OF = `# best_of NODE...: the replica that got furthest. A restart resets the offset, and then the number of keys decides.
-best_of() (
+/** How an operator chooses where the scripts can't. It goes between double quotes of the shell. */
+export const CHOOSE_BY_HAND = 'Save the files of the replicas, and compare their logs, the times of their append-only files, and keys that you know (READONLY, then GET). If the shard still has no primary, run CLUSTER FAILOVER TAKEOVER on the newest: the others then copy it'
+
+const NEWEST_OF = `# newest_of REPLICA...: the one that has all that the others have. It fails, and says why, unless that is certain.
+# An append-only file keeps no replication offset, so only replicas that have not restarted since their sync can be compared.
+newest_of() (
+  best='' furthest=-1 history=''
   for node in "$@"; do
-    offset=$(field "$node" slave_repl_offset info replication)
-    echo "\${offset:-0} $(ask "$node" dbsize) $node"
-  done | awk 'NR == 1 || $1 + 0 > offset || ($1 + 0 == offset && $2 + 0 > keys) { offset = $1 + 0; keys = $2 + 0; best = $NF } END { print best }'
+    state=$(ask "$node" info)
+    has "$state" role:slave && has "$state" loading:0 || fail "$node does not answer as a replica, and may have the newest keys."
+    ! has "$state" slave_priority:0 || fail "$node is kept out of failovers by replica-priority 0: it stopped before it had saved its last sync, so its keys are old."
+    id=$(echo "$state" | sed -n 's/^master_replid://p') offset=$(echo "$state" | sed -n 's/^master_repl_offset://p')
+    if [ $# -gt 1 ] && { [ "$id" != "\${history:-$id}" ] || has "$state" master_link_down_since_seconds:-1; }; then
+      fail "Nothing shows which of $* has the newest keys: one has restarted, or has copied another primary."
+    fi
+    history=$id
+    [ "$offset" -le "$furthest" ] || best=$node furthest=$offset
+  done
+  [ -n "$best" ] && echo "$best"
 )
 `
 
-/** A replica that has restarted never stands for election by itself, because it cannot tell how old its keys are. */
-export const REPLACE_LOST_PRIMARY = `${BEST_OF}
-# replace_lost_primary IDS NODE...: if these nodes follow a primary that is gone and has none of the IDS of all nodes, one takes over.
+/** For a node that has not started yet. Where this does nothing, the cluster's own election or `replace_lost_primary` decides. */
+export const PROMOTE_NEWEST = `${NEWEST_OF}
+# promote_newest NODE...: of all other nodes of a shard that has no primary, the newest replica stands for election now.
+promote_newest() (
+  set -- $(for node in "$@"; do [ "$(primary_of "$node")" = - ] && ! serves_slots "$node" || echo "$node"; done)
+  best=$(newest_of "$@" 2>/dev/null) || exit 1
+  # A replica may have moved here from another shard.
+  [ "$(ask "$best" cluster nodes | grep -v noaddr | grep -c "slave[^ ]* $(primary_of "$best") ")" -le $# ] || exit 1
+  ask "$best" cluster failover force >/dev/null
+  within 6 serves_slots "$best"
+)
+`
+
+/** A replica that has restarted does not stand for election by itself, because it cannot tell how old its keys are. The script has all nodes in `$NODES`. */
+export const REPLACE_LOST_PRIMARY = `${NEWEST_OF}
+# is_replaced ID: a node has seen another one take the slots of this primary.
+is_replaced() { for each in $NODES; do ask "$each" cluster nodes; done | awk -v id="$1" '$1 == id && NF < 9 { found = 1 } END { exit !found }'; }
+
+# replace_lost_primary IDS NODE...: if some of these nodes follow a primary that is gone and has none of the IDS of all nodes, the newest takes over.
+# It fails if their shard is left without a primary.
 replace_lost_primary() (
   ids=$1; shift
-  lost='' orphans=''
+  lost=''
   for node in "$@"; do
     primary=$(primary_of "$node")
     case "- $ids" in *"$primary"*) continue ;; esac
-    [ "$primary" = "\${lost:-$primary}" ] && ask "$node" cluster nodes | grep -Eq "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]" || continue
-    lost=$primary orphans="$orphans $node"
+    if ask "$node" cluster nodes | grep -Eq "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]" && ! is_replaced "$primary"; then lost=$primary; break; fi
   done
-  [ -n "$lost" ] || exit 1
-  best=$(best_of $orphans)
+  [ -n "$lost" ] || exit 0
+  orphans=$(for node in "$@"; do primary=$(primary_of "$node"); [ "\${primary:-$lost}" != "$lost" ] || echo "$node"; done)
+  best=$(newest_of $orphans) || fail "The primary $lost has lost its files, and no replica takes over by itself. ${CHOOSE_BY_HAND}."
   echo "The primary $lost has lost its files. $best takes over."
-  ask "$best" cluster failover force >/dev/null
-  # Too few primaries may be left to vote.
-  within 6 serves_slots "$best" || ask "$best" cluster failover takeover >/dev/null
-  within 6 serves_slots "$best"
+  # Too few primaries may be left to vote. A takeover asks nobody, so it would also depose a replica that has won meanwhile.
+  for mode in force takeover; do
+    [ "$(primary_of "$best")" = "$lost" ] && ! is_replaced "$lost" || exit 0
+    ask "$best" cluster failover "$mode" >/dev/null
+    ! within 6 serves_slots "$best" || exit 0
+  done
+  fail "$best has not taken over."
 )
 `
 
@@ -104,21 +151,20 @@ STATE=\${dir:-.}/nodes.conf
 ! is_live "$HOST:$PORT" || exit 0
 
 ${exitWithKeys(deployment)}
-${BEST_OF}
+${PROMOTE_NEWEST}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')
 SHARDS="${shardLines.join('\n')}"
-orphans() { for node in $(echo "$SHARDS" | grep ":$PORT "); do ! is_orphan "$node" || echo "$node"; done; }
+MATES=$(for node in $(echo "$SHARDS" | grep ":$PORT "); do [ "\${node##*:}" = "$PORT" ] || echo "$node"; done)
 has_no_orphans() {
-  waiting=$(orphans)
-  [ -n "$waiting" ] || return 0
-  best=$(best_of $waiting)
-  ask "$best" cluster failover force >/dev/null
-  within 6 serves_slots "$best" && sleep 1
-  return 1
+  for mate in $MATES; do
+    is_orphan "$mate" || continue
+    promote_newest $MATES && sleep 1
+    return 1
+  done
 }
 
 # This node has no keys, so a replica that waits for it takes over first. With a new id it may start anyway, since it then sends no copy.
 [ -s "$STATE" ] || { within 10 has_no_orphans || :; exit 0; }
-wait_for "a replica with the keys of $HOST:$PORT has taken over. If most primaries are down, start them, or run CLUSTER FAILOVER TAKEOVER on that replica" has_no_orphans
+wait_for "a replica with the keys of $HOST:$PORT has taken over. If most primaries are down, start them, or choose a replica yourself. ${CHOOSE_BY_HAND}" has_no_orphans
 `)
 }

@@ -71,6 +71,8 @@ is_ready() { is_in_sync "$1" && ! { is_replica "$1" && is_rewriting_aof "$1"; };
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
 # has_stale_aof FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
 has_stale_aof() { is_there "$1"/*/temp-*.incr; }
+# has_old_keys FOLDER: before-start.sh has moved such a file aside, and the node has not synced since.
+has_old_keys() { is_there "$1"/unsynced-*.hold; }
 
 # add_slots NODE FIRST-LAST...
 add_slots() (node=$1; shift; must "$node" cluster addslots $(for range in "$@"; do seq "\${range%-*}" "\${range#*-}"; done))

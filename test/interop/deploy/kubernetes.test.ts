@@ -44,6 +44,12 @@ class Release {
     return expectSuccess(finished)
   }
 
+  /** No kubelet serves `kubectl exec POD -c server -- WORDS`, so the test does. */
+  async shellWithExec(commands: string): Promise<string> {
+    this.lab.addStandIn('kubectl-exec', ([, pod, ...rest]) => this.kubelet.pod(pod!.replace('pod/', '')).exec(rest.slice(rest.indexOf('--') + 1)))
+    return this.shell(`kubectl() { if [ "$1" = exec ]; then '${this.lab.shared}/bin/kubectl-exec' "$@"; else command kubectl "$@"; fi; }\n${commands}`)
+  }
+
   async ask(pod: PaperPod, ...words: string[]): Promise<string> {
     return expectSuccess(await pod.exec(['sh', '/etc/cluster/cli.sh', ...words]))
   }
@@ -204,6 +210,31 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       await release.shell(release.lab.steps('Restart')[0]!.replace('kubectl apply', "sed -i 's/replicas: 3/replicas: 2/' shop.yaml\nkubectl apply"))
       expect(await release.application.countKeys()).toBe(1000)
     })
+  })
+
+  it.runIf(IS_THOROUGH).each(KINDS)('on %s, a shard that has lost all its volumes stays down until the steps of the README give its keys up', SLOW, async (kind) => {
+    const release = new Release(kind, `${kind}-lost`)
+    try {
+      release.showLogsOnFailure()
+      const { lab, kubelet, application } = release
+      await release.start(false)
+      const lostCount = Number(await release.ask(await release.primaryOf(1), 'dbsize'))
+      const names = ['shop-shard-1-0', 'shop-shard-1-1']
+      const pods = names.map((name) => kubelet.pod(name))
+      const ids = await Promise.all(pods.map(async (pod) => (await release.ask(pod, 'cluster', 'myid')).trim()))
+      await kubelet.lose(pods, () => names.forEach((name) => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true })))
+      await until('the new pods wait', () => kubelet.pods.filter(({ log }) => log.includes('If all its volumes are lost')).length > 0, 100_000)
+      expect(await release.ask(kubelet.pod(names[0]!), 'cluster', 'nodes')).toMatch(/myself,master .* connected$/m)
+
+      const [list, forget] = lab.steps('Lost files')
+      expect((await release.shellWithExec(list!)).match(/^\w+/gm)!.sort()).toEqual(ids.sort())
+      await release.shellWithExec(`${list}${forget}`)
+      expect(await application.countKeys()).toBe(1000 - lostCount)
+      await application.fill()
+      await release.untilCopied()
+    } finally {
+      await release.close()
+    }
   })
 
   it.runIf(IS_THOROUGH).each(KINDS)('without persistence, on %s, a primary that crashes waits until its replica has taken over', SLOW, async (kind) => {

@@ -3,10 +3,11 @@ import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
 import { isMissing, slotscope } from '../../support/program.ts'
-import { isKindMissing, serverProgram } from '../../support/server-kinds.ts'
+import { isKindMissing, type RealKind, serverProgram } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { Application } from './application.ts'
 import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
+import type { Env } from './paper-network.ts'
 import { paperMachines } from './paper-systemd.ts'
 
 const WHAT = 'rolling restarts of exports'
@@ -15,6 +16,17 @@ const HOSTS = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
 /** In CLUSTER NODES. A primary that has just handed over keeps its flag there until its next ping. */
 const SERVES_SLOTS = /connected \d/
 const KINDS = { conf: kindsOr('redis-8.8'), systemd: kindsOr('redis-7.4') }
+
+/** A running export of a plan, as redis.conf files. */
+async function startedPlan(kind: RealKind, args: readonly string[] = [], edit?: (lab: ExportLab) => void): Promise<{ lab: ExportLab; env: Env; shell: (commands: string) => Promise<string>; application: Application }> {
+  const lab = new ExportLab(kind)
+  onTestFinished(() => lab.close())
+  const env = { REDIS_PASSWORD: PASSWORD }
+  expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder, ...args]))
+  edit?.(lab)
+  await lab.follow('Start', env)
+  return { lab, env, shell: async (commands) => expectSuccess(await lab.shell(commands, env)), application: new Application(lab, 'host', () => '127.0.0.1:7002') }
+}
 
 describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS.conf, ...KINDS.systemd, 'redis-6.2' as const, 'redis-7.4' as const].some((kind) => isKindMissing(kind, WHAT)))('an export', () => {
   it.each(KINDS.conf)('as redis.conf files keeps its keys through a rolling restart and a stop, on %s', SLOW, async (kind) => {
@@ -58,14 +70,8 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
   })
 
   it.each(KINDS.conf)('keeps its keys when a primary has lost its folder, after a stop and after a crash, on %s', SLOW, async (kind) => {
-    const lab = new ExportLab(kind)
-    onTestFinished(() => lab.close())
-    const env = { REDIS_PASSWORD: PASSWORD }
-    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
-    await lab.follow('Start', env)
-    const application = new Application(lab, 'host', () => '127.0.0.1:7002')
+    const { lab, env, shell, application } = await startedPlan(kind)
     await application.fill()
-    const shell = async (commands: string): Promise<string> => expectSuccess(await lab.shell(commands, env))
     const untilCopied = (primary: number, replica: number): Promise<unknown> => until('the replica has the keys', async () => (await shell(`./cli.sh -p ${primary} dbsize`)) === (await shell(`./cli.sh -p ${replica} dbsize`)))
     await untilCopied(7000, 7003)
     await shell('./stop.sh\nrm -r data/7000')
@@ -84,14 +90,8 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
   })
 
   it.each(KINDS.conf)('keeps the keys of a replica that does not answer while its primary comes back empty, on %s', SLOW, async (kind) => {
-    const lab = new ExportLab(kind)
-    onTestFinished(() => lab.close())
-    const env = { REDIS_PASSWORD: PASSWORD }
-    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
-    await lab.follow('Start', env)
-    const application = new Application(lab, 'host', () => '127.0.0.1:7002')
+    const { lab, env, shell, application } = await startedPlan(kind)
     await application.fill()
-    const shell = async (commands: string): Promise<string> => expectSuccess(await lab.shell(commands, env))
     const size = await shell('./cli.sh -p 7000 dbsize')
     await until('the replica has the keys', async () => (await shell('./cli.sh -p 7003 dbsize')) === size)
     await shell('kill -STOP "$(cat data/7003/redis.pid)"\nkill -9 "$(cat data/7000/redis.pid)"\nmv data/7000/appendonly* .')
@@ -105,13 +105,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
   })
 
   it('hands over to no replica whose keys are not on disk yet, and does not start one that was promoted all the same', SLOW, async () => {
-    const lab = new ExportLab('redis-7.4')
-    onTestFinished(() => lab.close())
-    const env = { REDIS_PASSWORD: PASSWORD }
-    expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder]))
-    await lab.follow('Start', env)
-    const application = new Application(lab, 'host', () => '127.0.0.1:7002')
-    const shell = async (commands: string): Promise<string> => expectSuccess(await lab.shell(commands, env))
+    const { lab, env, shell, application } = await startedPlan('redis-7.4')
     await shell('./stop.sh 7003')
     await application.fill()
     lab.edit('conf/redis-7003.conf', 'appendonly yes', 'appendonly yes\nrdb-key-save-delay 1000000')
@@ -129,6 +123,66 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     await shell('mv data/7003 aside')
     await lab.follow('Start', env)
     expect(await application.countKeys()).toBe(1000)
+  })
+
+  it.each(KINDS.systemd.filter((kind) => kind !== 'redis-6.2'))('keeps the unsaved writes of a replica, and promotes it only once it has synced or when told to, on %s', SLOW, async (kind) => {
+    const { lab, env, shell, application } = await startedPlan(kind, [], (each) => {
+      for (const port of [7000, 7001, 7002, 7003, 7004, 7005]) each.edit(`conf/redis-${port}.conf`, 'cluster-node-timeout 15000', 'cluster-node-timeout 2000\ncluster-replica-validity-factor 0')
+    })
+    const crashAfterSync = async (): Promise<void> => {
+      lab.edit('conf/redis-7003.conf', 'appendonly yes', 'appendonly yes\nrdb-key-save-delay 1000000')
+      await shell('./start.sh 7003')
+      await until('the replica has the keys in memory', async () => (await shell('./cli.sh -p 7003 info replication')).includes('master_link_status:up'))
+      await shell('./cli.sh set {b}late unsaved')
+      await until('the write is in the temporary file', async () => (await lab.shell('grep -q unsaved data/7003/*/temp-*.incr')).code === 0)
+      await shell('pid=$(cat data/7003/redis.pid)\nkill -9 $pid $(cat /proc/$pid/task/$pid/children)')
+      lab.edit('conf/redis-7003.conf', 'rdb-key-save-delay 1000000', '')
+    }
+    const untilReleased = (): Promise<unknown> => until('the replica may fail over', async () => !(await shell('ls data/7003')).includes('.hold'))
+    await shell('./stop.sh 7003')
+    await application.fill()
+    await crashAfterSync()
+    await shell('./start.sh 7003')
+    await untilReleased()
+    expect(await shell('./cli.sh -p 7003 config get replica-priority\n./cli.sh -p 7003 config get cluster-replica-validity-factor')).toBe('replica-priority\n100\ncluster-replica-validity-factor\n0\n')
+    await shell('./wait-ready.sh\n./stop.sh 7003')
+
+    await crashAfterSync()
+    expect(await shell('kill -9 "$(cat data/7000/redis.pid)"\nmv data/7000 lost\n./start.sh 7003')).toContain('its keys are old')
+    await shell('./stop.sh 7003\n./start.sh 7003')
+    await until('the replica sees that its primary has failed', async () => /master,fail /.test(await shell('./cli.sh -p 7003 cluster nodes')))
+    await shell('./start.sh')
+    expect(await lab.shell('./create-cluster.sh', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^127.0.0.1:7003 is kept out of failovers[^]*CLUSTER FAILOVER TAKEOVER/) as string })
+    expect(await shell('./cli.sh -p 7003 role')).toMatch(/^slave/)
+
+    await shell('./cli.sh -p 7003 cluster failover takeover')
+    await lab.follow('Start', env)
+    await untilReleased()
+    expect([await application.countKeys(), await shell('grep -l unsaved data/7003/unsynced-* | wc -l')]).toEqual([1000, '2\n'])
+  })
+
+  it.runIf(IS_THOROUGH).each(KINDS.conf)('promotes the replica with the highest offset, and none if they have restarted, on %s', SLOW, async (kind) => {
+    const { lab, env, shell, application } = await startedPlan(kind, ['--replicas', '2'])
+    const portsOf = async (primary: number): Promise<string[]> => [...(await shell(`./cli.sh -p ${primary} info replication`)).matchAll(/port=(\d+)/g)].map(([, port]) => port!).sort()
+    const [[stale, newer], [behind, ahead]] = [await portsOf(7000), await portsOf(7001)]
+    const untilHas = (port: string, count: number): Promise<unknown> => until(`${port} has ${count} keys`, async () => (await shell(`./cli.sh -p ${port} dbsize`)) === `${count}\n`)
+    await shell('./cli.sh mset {b}1 old {b}2 old\n./cli.sh mset {c}1 old {c}2 old')
+    for (const port of [stale, newer, behind, ahead]) await untilHas(port!, 2)
+
+    await shell(`./cli.sh -p ${behind} config set masterauth wrong\n./cli.sh -p ${behind} client kill type master\n./cli.sh del {c}2`)
+    await untilHas(ahead!, 1)
+    await shell(`kill -9 "$(cat data/7001/redis.pid)"\nmv data/7001 lost\n./start.sh 7001`)
+    expect(await shell(`./cli.sh -p ${ahead} role`)).toMatch(/^master/)
+
+    await shell(`./stop.sh ${stale}\n./cli.sh del {b}2`)
+    await untilHas(newer!, 1)
+    await shell(`./stop.sh\nrm -r data/7000\n./start.sh 7001 7002 ${ahead} ${stale} 7000\n./start.sh`)
+    expect(await lab.shell('./create-cluster.sh', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^Nothing shows which of [^]*CLUSTER FAILOVER TAKEOVER/) as string })
+    expect(await shell(`./cli.sh -p ${stale} dbsize\n./cli.sh -p ${newer} dbsize`)).toBe('2\n1\n')
+    await shell(`./cli.sh -p ${newer} cluster failover takeover`)
+    await lab.follow('Start', env)
+    for (const port of [stale, '7000', behind, '7001']) await untilHas(port!, 1)
+    await application.fill()
   })
 
   it.each(KINDS.systemd)('as units on three machines keeps its keys through a rolling restart and the reboot of a machine, on %s', SLOW, async (kind) => {

@@ -1,5 +1,6 @@
 import { greatest } from '../../../engine/extremes.ts'
 import type { Deployment } from '../../deployment.ts'
+import { CHOOSE_BY_HAND } from '../../scripts/recovery-scripts.ts'
 import { TLS_FILES } from '../../scripts/secrets-script.ts'
 import type { Manual } from '../readme.ts'
 import { CONF_FOLDER, INSTANCE_LABEL, namesOf, PORTS } from './names.ts'
@@ -31,11 +32,18 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
       [`kubectl rollout restart statefulset ${selector}`, apply[1]!],
     ],
     stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.`],
+    recover: [
+      `A pod with a new volume joins its shard as a replica; remove its old id with \`slotscope trib forget\`. If it was the primary, a replica takes over. Where it is not certain which has the newest keys, none does, and the log of the new pod says so. ${CHOOSE_BY_HAND}.`,
+      'If all volumes of a shard are lost, no empty pod takes its slots by itself. Restore a volume if you can. To give the keys up, wait until all pods run, and list the nodes that are gone. Check that each was a pod of that shard:',
+      [`pods=$(kubectl get pods ${selector} -o name)`, `ask() { pod=$1; shift; kubectl exec "$pod" -c server -- sh ${CONF_FOLDER}/cli.sh "$@"; }`, 'ids=$(for pod in $pods; do ask "$pod" cluster myid; done)', 'gone=$(for pod in $pods; do ask "$pod" cluster nodes; done | awk -v ids="$(echo $ids)" \'!index(ids, $1) && !seen[$1]++\')', 'echo "$gone"'],
+      'Then, in the same shell, have every pod forget them. That must take less than a minute, or the pods learn them from each other again. A pod that does not know one replies `Unknown node`, which does no harm.',
+      ['for id in $(echo "$gone" | cut -d " " -f 1); do for pod in $pods; do ask "$pod" cluster forget "$id"; done; done', `kubectl wait --for=condition=Ready pod ${selector} --timeout=5m`],
+      'The shard takes the slots that it had when the cluster was created, and only if all of them are free. If slots have moved since, give its first pod those that have no owner, with `CLUSTER ADDSLOTS`.',
+    ],
     notes: [
       'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
-      'Pods find each other by name at each start, so all may come back at new addresses. A pod with a new volume joins its shard as a replica; remove its old id with `slotscope trib forget`.',
+      'Pods find each other by name at each start, so all may come back at new addresses.',
       'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
-      'If all volumes of a shard are lost, no pod is ready, because no empty pod takes the slots by itself. Restore a volume, or give the keys up: have every pod `CLUSTER FORGET` the old ids within a minute. The shard then takes its first slots again.',
       'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when the rollout has ended.',
       'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. Move all slots off a shard before you delete it.',
       ...(needsPassword ? ['Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.'] : []),

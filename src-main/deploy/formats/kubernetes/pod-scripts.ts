@@ -2,7 +2,7 @@ import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
-import { allowSyncsScript, BEFORE_START_PURPOSE, exitWithKeys, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
+import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, exitWithKeys, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
 
@@ -53,11 +53,14 @@ function beforeStartScript(deployment: Deployment): DeployFile {
 STATE=/data/nodes.conf
 
 ${exitWithKeys(deployment)}
+${PROMOTE_NEWEST}
+mates() { for mate in $(other_pods "$SHARD"); do node_of "$mate" || return 1; done; }
+
 # This pod has no keys, so a replica that waits for its primary takes over first.
 is_orphan() (
   node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" 'db[0-9]*:keys=.*' || exit 1
   # Its primary is surely gone, and a replica that has restarted would not stand for election by itself.
-  if has "$state" "master_host:$POD_IP"; then ask "$node" cluster failover force >/dev/null; exit 0; fi
+  if has "$state" "master_host:$POD_IP"; then nodes=$(mates) && promote_newest $nodes; exit 0; fi
   # With its old id, this pod would be followed to any address.
   [ -s "$STATE" ] && has "$state" master_link_status:down
 )
@@ -66,7 +69,7 @@ for pod in $(other_pods "$SHARD"); do
   # With a new id this pod may start anyway, since it then sends no copy.
   [ -s "$STATE" ] || { within 10 has_primary "$pod" || :; continue; }
   while is_orphan "$pod"; do
-    echo "Waiting until $pod, which has keys, takes over. If it does not, run CLUSTER FAILOVER FORCE there."
+    echo "Waiting until $pod, which has keys, or another replica takes over. If none does, choose one yourself. ${CHOOSE_BY_HAND}."
     sleep 2
   done
 done
