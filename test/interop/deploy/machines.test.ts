@@ -126,8 +126,9 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
   })
 
   it.each(KINDS.systemd.filter((kind) => kind !== 'redis-6.2'))('keeps the unsaved writes of a replica, and promotes it only once it has synced or when told to, on %s', SLOW, async (kind) => {
+    // With a preamble, Valkey 9.1 leaves no temporary file after a sync.
     const { lab, env, shell, application } = await startedPlan(kind, [], (each) => {
-      for (const port of [7000, 7001, 7002, 7003, 7004, 7005]) each.edit(`conf/redis-${port}.conf`, 'cluster-node-timeout 15000', 'cluster-node-timeout 2000\ncluster-replica-validity-factor 0')
+      for (const port of [7000, 7001, 7002, 7003, 7004, 7005]) each.edit(`conf/redis-${port}.conf`, 'cluster-node-timeout 15000', 'cluster-node-timeout 2000\ncluster-replica-validity-factor 0\naof-use-rdb-preamble no')
     })
     const crashAfterSync = async (): Promise<void> => {
       lab.edit('conf/redis-7003.conf', 'appendonly yes', 'appendonly yes\nrdb-key-save-delay 1000000')
