@@ -45,14 +45,15 @@ export function greetingAfter(greeting: Greeting, name: string, args: readonly B
   return { ...greeting, protocol: args[1] === undefined ? greeting.protocol : args[1] === '3' ? 3 : 2, auth: login === undefined ? greeting.auth : ['AUTH', ...args.slice(login + 1, login + 3)] }
 }
 
-/** Where an option stands in `HELLO 3 AUTH user password SETNAME name`; undefined if it is not there, or not whole. */
+/** Where an option stands in `HELLO 3 AUTH user password SETNAME name`; undefined if it is not there, or not whole. Of several, the last counts. */
 export function helloOption(args: readonly Bytes[], option: 'auth' | 'setname'): number | undefined {
+  let found: number | undefined
   for (let at = 2; at < args.length; ) {
     const isAuth = /^auth$/i.test(args[at]!)
     const end = at + (isAuth ? 3 : 2)
-    if (end > args.length || !(isAuth || /^setname$/i.test(args[at]!))) return undefined
-    if (isAuth === (option === 'auth')) return at
+    if (end > args.length || !(isAuth || /^setname$/i.test(args[at]!))) break
+    if (isAuth === (option === 'auth')) found = at
     at = end
   }
-  return undefined
+  return found
 }

@@ -88,6 +88,11 @@ export class NodeLink {
     return this.#isOpen
   }
 
+  /** Its replies are not being read. */
+  get isPaused(): boolean {
+    return this.#isPaused
+  }
+
   /** Whether further commands can be sent. */
   get isUsable(): boolean {
     return !this.isClosed && !this.#isEnding

@@ -3,8 +3,8 @@ import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import type { Greeting } from './greeting.ts'
 import type { Recorder } from './report/recorder.ts'
 import type { KnownScripts } from './single/known-scripts.ts'
-import type { LaterWrites } from './single/later-writes.ts'
 import type { LongCursors } from './single/long-cursors.ts'
+import type { WriteOrder } from './single/write-order.ts'
 import type { SlotMap } from './slot-map.ts'
 
 /** What all sessions of a proxy share. */
@@ -14,7 +14,7 @@ export interface ProxyParts {
   readonly recorder: Recorder
   readonly scripts: KnownScripts
   readonly cursors: LongCursors
-  readonly laterWrites: LaterWrites
+  readonly writeOrder: WriteOrder
   /** A pipeline keeps its order only for each key. */
   readonly hasParallelPipelines: boolean
   /** What every connection begins with. It has the proxy's login if that is lent. */

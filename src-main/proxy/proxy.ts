@@ -21,9 +21,9 @@ import { ReplyEditor } from './recording/reply-editor.ts'
 import { errorReply } from './replies.ts'
 import { Recorder, type RecorderOptions, type Visitor } from './report/recorder.ts'
 import { KnownScripts } from './single/known-scripts.ts'
-import { LaterWrites } from './single/later-writes.ts'
 import { LongCursors } from './single/long-cursors.ts'
 import { SingleSession } from './single/single-session.ts'
+import { WriteOrder } from './single/write-order.ts'
 import { type ClusterAccess, SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
@@ -66,7 +66,7 @@ export class ClusterProxy {
     this.#budget = new MemoryBudget(options)
     this.#closing = new ClosingClients(map)
     const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined, login.kind === 'own' && path.speaksTls)
-    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), laterWrites: new LaterWrites(this.#budget.writtenKeyBytes), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
+    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), writeOrder: new WriteOrder(this.#budget.writtenKeyBytes), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
     if (options.mode === 'single') this.#delayTimer = setInterval(() => this.#checkDelays(), CHECK_DELAYS_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
@@ -145,7 +145,7 @@ export class ClusterProxy {
   #checkDelays(): void {
     let isAnyDelayed = false
     for (const port of this.#clients) if (port.checkDelay()) isAnyDelayed = true
-    this.#parts.laterWrites.watch(isAnyDelayed)
+    this.#parts.writeOrder.watch(isAnyDelayed)
   }
 
   #dropClients(): void {

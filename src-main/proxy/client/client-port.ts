@@ -49,6 +49,8 @@ export class ClientPort implements MemoryUser, ClosingClient {
   readonly presence: Presence
   /** A node has shown that this client needs no further login. */
   hasLogin = false
+  /** It has waited for a node, or has closed, and has not caught up since. */
+  isDelayed = false
   readonly #parts: PortParts
   readonly #reader: DirectInput
   readonly #input = new ClientInput()
@@ -64,7 +66,6 @@ export class ClientPort implements MemoryUser, ClosingClient {
   #isStalled = false
   /** Its last command was forbidden, or failed before any login. Others need not wait for what it may not do. */
   #wasRefused = false
-  #isDelayed = false
   #ticket: Ticket | undefined
   #stallTimer: NodeJS.Timeout | undefined
 
@@ -79,7 +80,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
       isReadingSlowly: () => this.#isReadingSlowly,
       isReset: () => this.socket.destroyed,
       onGone: () => this.#onGone(),
-      onOverdue: () => parts.closing.expire(this),
+      onOverdue: () => parts.closing.release(this),
       onExpired: () => this.close(),
     })
     this.socket.allowHalfOpen = true
@@ -103,11 +104,14 @@ export class ClientPort implements MemoryUser, ClosingClient {
     return this.#input.arrivedAtMs
   }
 
-  /** Whether it has waited for a node, and has not caught up since. A client that is only blocked has nothing that could run late. */
+  /** Renews `isDelayed`. A server, too, runs what follows a blocked command only when that has ended. */
   checkDelay(): boolean {
-    const mayRunLate = this.hasBacklog || (!this.isIdle && this.#session?.isBlocked === false)
-    const isBehind = this.hasBacklog && performance.now() - this.arrivedAtMs > STALL_MS
-    return (this.#isDelayed = mayRunLate && (this.presence.isWaiting || (this.#isDelayed && isBehind)))
+    const { presence } = this
+    if (this.isClosed || !this.#isBusy) return (this.isDelayed = false)
+    const isBehind = performance.now() - (this.#output.owedSinceMs ?? this.arrivedAtMs) > STALL_MS
+    const isBlocked = this.#session!.isBlocked
+    const staysDelayed = this.isDelayed && isBehind && (this.hasBacklog || !isBlocked)
+    return (this.isDelayed = staysDelayed || presence.isRetrying || (!isBlocked && (presence.isWaiting || presence.hasSentAll)))
   }
 
   get isClosed(): boolean {
@@ -137,14 +141,14 @@ export class ClientPort implements MemoryUser, ClosingClient {
 
   /** For the request that is being offered, or else for a message. */
   nextTurn(): Turn {
-    return this.#output.nextTurn(this.#isOffering ? this.#input.waiting : undefined)
+    return this.#output.nextTurn(this.#isOffering ? this.#input.waiting : undefined, this.arrivedAtMs)
   }
 
   answer(turn: Turn, reply: Bytes): void {
     if (this.isClosed) return
     this.#isStalled = false
     this.#wasRefused = isError(reply) && (!this.hasLogin || /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply))
-    if (this.#wasRefused) this.#parts.closing.expire(this)
+    if (this.#wasRefused) this.#parts.closing.release(this)
     this.#output.answer(turn, reply)
     // Most clients wait for each reply. Then nothing else can go out with it.
     if (!this.#isBusy && !this.#isOffering && turn.request !== undefined) this.#output.flush()
@@ -214,10 +218,6 @@ export class ClientPort implements MemoryUser, ClosingClient {
     yield* this.#input.backlog()
   }
 
-  dropRest(): void {
-    this.presence.leave()
-  }
-
   get #isBusy(): boolean {
     return !this.isIdle || this.hasBacklog
   }
@@ -233,7 +233,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
     this.presence.noteEnd()
     if (this.isClosed) return
     if (isFirst && !this.presence.isGone) this.#parts.closing.hold(this)
-    if (this.#wasRefused) this.#parts.closing.expire(this)
+    if (this.#wasRefused) this.#parts.closing.release(this)
     this.#work()
   }
 

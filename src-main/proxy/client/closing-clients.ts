@@ -13,14 +13,10 @@ interface Hold {
   /** It has a write without keys, such as FLUSHALL. */
   readonly isForAll: boolean
   readonly wakers: Set<() => void>
-  /** Others have waited for long enough. */
-  readonly isOverdue: boolean
 }
 
 export interface ClosingClient {
   unfinishedRequests(): Iterable<readonly Bytes[]>
-  /** Nothing more is sent for it. */
-  dropRest(): void
 }
 
 /** A request that waits. It waits only for clients that had closed before it came. */
@@ -32,8 +28,7 @@ export interface Ticket {
 
 /**
  * The keys that clients which have closed are still about to write. A server runs such commands before those that reach it later. The proxy
- * may first have to connect or to follow a redirect, so later commands on these keys wait. When they have waited for long enough, a later write
- * goes ahead, and the rest that could overwrite it is dropped.
+ * may first have to connect or to follow a redirect, so later commands on these keys, reads too, wait for a while.
  */
 export class ClosingClients {
   /** In the order in which they closed. */
@@ -51,17 +46,10 @@ export class ClosingClients {
 
   hold(client: ClosingClient): void {
     const writes = this.#writesOf(client)
-    if (writes.isForAll || writes.keys.size > 0) this.#holds.set(client, { ...writes, number: ++this.#lastHold, wakers: new Set(), isOverdue: false })
+    if (writes.isForAll || writes.keys.size > 0) this.#holds.set(client, { ...writes, number: ++this.#lastHold, wakers: new Set() })
   }
 
   /** Nobody waits for this client any longer. */
-  expire(client: ClosingClient): void {
-    const hold = this.#holds.get(client)
-    if (hold === undefined || hold.isOverdue) return
-    this.#holds.set(client, { ...hold, ...this.#writesOf(client), isOverdue: true })
-    for (const wake of hold.wakers) wake()
-  }
-
   release(client: ClosingClient): void {
     const hold = this.#holds.get(client)
     this.#holds.delete(client)
@@ -76,13 +64,11 @@ export class ClosingClients {
   /** @param isClosing the request's own client has closed too */
   mustWait({ lastHold, sinceMs, wake }: Ticket, args: readonly Bytes[], client: ClosingClient, isClosing: boolean): boolean {
     const leftMs = sinceMs + BETWEEN_CLOSING_MS - performance.now()
-    const { keys, isRead } = factsOf(asciiLower(args[0]!), args, this.#map.commands)
+    const { keys } = factsOf(asciiLower(args[0]!), args, this.#map.commands)
     if ((isClosing && leftMs <= 0) || (keys.length === 0 && !this.#writes(args))) return false
     for (const [other, hold] of this.#holds) {
       if (other === client || hold.number > lastHold) return false
       if (!hold.isForAll && keys.length > 0 && !keys.some((key) => hold.keys.has(key))) continue
-      if (hold.isOverdue && !isRead) other.dropRest()
-      if (hold.isOverdue) continue
       hold.wakers.add(wake)
       if (isClosing) setTimeout(wake, leftMs + 1)
       return true

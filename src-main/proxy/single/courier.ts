@@ -11,6 +11,7 @@ import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, isNoAuth } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
 import { Errand, PATIENCE_MS, type Sender } from './errand.ts'
+import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
 export const PRIMARIES_UNKNOWN = errorReply('CLUSTERDOWN The cluster is down, so this command may not have reached all of its primaries')
 const RETRY_PAUSE_MS = 100
@@ -29,6 +30,8 @@ export class Courier implements Sender {
   gaveUpAtMs = -Infinity
   arrivedAtMs = 0
   blockedLink: NodeLink | undefined
+  /** What a node said to DISCARD when MULTI was last checked, if this user may not run it. */
+  discardRefusal: Bytes | undefined
   /** By the first reply since it connected or was reset: whether it has had to log in, and has not. */
   #lacksLogin: boolean | undefined
   #mayBeginFor: Greeting | undefined
@@ -104,6 +107,7 @@ export class Courier implements Sender {
       for (const { node, reply } of errands) if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
       const late = errands.filter(({ node }) => !replies.has(node))
       const all = primaries.map((node) => replies.get(node)!)
+      if (all.includes(OVERTAKEN_BY_OTHER)) return all.every((reply) => reply === OVERTAKEN_BY_OTHER) ? OVERTAKEN_BY_OTHER : OVERTAKEN_IN_PART
       if (late.length === 0 && (!isDoubtful || all.some(isError))) return all.find(isError) ?? all
       const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
       if (hopeless !== undefined) return hopeless
@@ -125,7 +129,8 @@ export class Courier implements Sender {
       if (isError(begun)) return begun
       const [reply, discarded] = await Promise.all([args === undefined ? begun : link.ask(args), link.ask(['DISCARD'])])
       // Without the right to DISCARD, the link would stay in the transaction.
-      if (discarded.startsWith('-NOPERM')) link.close()
+      this.discardRefusal = discarded.startsWith('-NOPERM') ? discarded : undefined
+      if (this.discardRefusal !== undefined) link.close()
       return reply
     })
   }

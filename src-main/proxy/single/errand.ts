@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { inTime } from '../../explorer/in-time.ts'
 import { parseRedirect, type Redirect } from '../../explorer/redirect.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
@@ -9,7 +10,7 @@ import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink, type Waiter }
 import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, messageOf } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
-import { OVERTAKEN_BY_OTHER } from './later-writes.ts'
+import { OVERTAKEN_BY_OTHER, Write } from './write-order.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000
@@ -58,12 +59,16 @@ export class Errand implements Attempt, Waiter {
   link: NodeLink | undefined
   /** Sent ahead of each attempt. Their replies don't count. */
   preparations: readonly (readonly Bytes[])[] = NONE
+  /** It waits for its link or for another client's write, and nothing may be sent past it. */
+  isHeld = false
   protected readonly sender: Sender
   readonly #arrivedAtMs: number
   /** When its first attempt failed. In a pipeline, that may be long before its turn comes. */
   #failedAtMs: number | undefined
   /** Without the right to ASKING, two nodes would redirect to each other until the slot has moved. */
   #askingRefusal: Bytes | undefined
+  #write: Write | undefined
+  #isFinishing = false
   #onOutcome: ((errand: Errand) => void) | undefined
 
   /** @param node if it is not the owner of the command's slot */
@@ -79,7 +84,7 @@ export class Errand implements Attempt, Waiter {
   get reply(): Bytes | undefined {
     const { outcome } = this
     if (typeof outcome !== 'string') return undefined
-    if (!isError(outcome)) return outcome
+    if (!isError(outcome) || outcome === OVERTAKEN_BY_OTHER) return outcome
     return (isScript(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING).test(outcome) || this.#redirect !== undefined ? undefined : outcome
   }
 
@@ -91,14 +96,14 @@ export class Errand implements Attempt, Waiter {
     this.outcome = undefined
     this.sentAtMs = performance.now()
     if (sender.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
-    this.link = sender.linkTo(this.node)
-    for (const args of this.preparations) this.link.send(args, IGNORED)
-    this.#askingRefusal = undefined
-    if (this.asking) this.link.send(['ASKING'], { ...IGNORED, onReply: (reply) => void (this.#askingRefusal = reply.startsWith('-NOPERM') ? reply : undefined) })
-    this.write(this.link)
-    if (!this.command.mayBlock) return
-    sender.blockedLink = this.link
-    if (sender.port.presence.hasSentAll) this.link.end()
+    const link = (this.link = sender.linkTo(this.node))
+    this.#write ??= Write.of(this.commands, sender.port, this.#arrivedAtMs)
+    // A server, too, runs a command that has been blocked after later ones.
+    if (this.#write !== undefined && !this.command.mayBlock) {
+      this.#write.node = this.node
+      sender.parts.writeOrder.add(this.#write)
+    }
+    this.inOrder(link, () => this.#sendOn(link))
   }
 
   attempt(): Promise<Errand> {
@@ -107,15 +112,14 @@ export class Errand implements Attempt, Waiter {
 
   /** Goes on from the last attempt, if there was one, until there is a reply for the application. */
   async finish(): Promise<Bytes> {
-    if (this.outcome === undefined) await this.attempt()
-    for (let retries = 0; ; retries++) {
-      const reply = this.reply ?? this.hopelessReply()
-      if (reply !== undefined) return reply
-      if (!(await this.#isFromNode())) return this.outcome as Bytes
-      if ((retries > 0 && this.#givesUp()) || !(await this.#waitForRetry(retries))) return this.lastReply()
-      if (this.commands.some((command) => this.sender.parts.laterWrites.isOvertaken(command, this.#arrivedAtMs))) return OVERTAKEN_BY_OTHER
-      this.#chooseNode()
-      await this.attempt()
+    const { writeOrder } = this.sender.parts
+    this.#isFinishing = true
+    // Later writes to its keys wait between its attempts too.
+    if (this.#write !== undefined && !this.command.mayBlock) writeOrder.add(this.#write)
+    try {
+      return await this.#retryToEnd()
+    } finally {
+      if (this.#write !== undefined) writeOrder.remove(this.#write)
     }
   }
 
@@ -130,7 +134,7 @@ export class Errand implements Attempt, Waiter {
     if (isError(reply)) this.#failedAtMs ??= performance.now()
     else this.#noteSuccess()
     sender.parts.recorder.hop(this, reply, performance.now())
-    this.#onOutcome!(this)
+    this.#endAttempt()
   }
 
   onLost(failure: ConnectFailure, wasSent: boolean): void {
@@ -140,7 +144,7 @@ export class Errand implements Attempt, Waiter {
     if (!wasSent && isOutOfReach(failure) && !(failure instanceof LinkClosed)) parts.recorder.outages.noteDown(this.node, this.sentAtMs)
     // That is how a blocked command ends when its client closes.
     if (!this.command.mayBlock || !port.presence.hasSentAll) parts.recorder.hop(this, failure, performance.now())
-    this.#onOutcome!(this)
+    this.#endAttempt()
   }
 
   /** Its last reply no longer counts as held. */
@@ -174,13 +178,73 @@ export class Errand implements Attempt, Waiter {
     link.send(this.command.args, this)
   }
 
+  /** Calls `send` once that can't undo a later write of another client. Otherwise the attempt ends. */
+  protected inOrder(link: NodeLink, send: () => void): void {
+    const write = this.#write
+    if (write?.isListed !== true) return send()
+    const obstacle = link.isOpen && !link.isClosed ? this.sender.parts.writeOrder.obstacleTo(write) : undefined
+    if (obstacle === 'overtaken') return this.onOvertaken(link)
+    if (obstacle === undefined && (link.isOpen || link.isClosed)) {
+      write.sentOn = link
+      return send()
+    }
+    this.isHeld = true
+    // A transaction that has sent only MULTI is not under way, and no earlier write may wait for it.
+    if (write.sentOn !== undefined) write.noteChange()
+    if (obstacle !== undefined) this.#failedAtMs ??= performance.now()
+    void (obstacle === undefined ? link.opened : this.#waitFor(obstacle)).then(() => {
+      this.isHeld = false
+      if (this.sender.port.presence.isGone) this.onLost(new LinkClosed(this.node), false)
+      else this.inOrder(link, send)
+      this.sender.port.wake()
+    })
+  }
+
+  protected onOvertaken(_link: NodeLink): void {
+    this.onReply(OVERTAKEN_BY_OTHER)
+  }
+
+  #sendOn(link: NodeLink): void {
+    const { sender } = this
+    for (const args of this.preparations) link.send(args, IGNORED)
+    this.#askingRefusal = undefined
+    if (this.asking) link.send(['ASKING'], { ...IGNORED, onReply: (reply) => void (this.#askingRefusal = reply.startsWith('-NOPERM') ? reply : undefined) })
+    this.write(link)
+    if (!this.command.mayBlock) return
+    sender.blockedLink = link
+    if (sender.port.presence.hasSentAll) link.end()
+  }
+
+  async #waitFor(other: Write): Promise<void> {
+    const changed = other.changed.then(() => true)
+    while (!this.sender.port.presence.isGone && other.sentOn?.isPaused !== true) if (await inTime(changed, MOST_PAUSE_MS)) return
+  }
+
+  async #retryToEnd(): Promise<Bytes> {
+    if (this.outcome === undefined) await this.attempt()
+    for (let retries = 0; ; retries++) {
+      const reply = this.reply ?? this.hopelessReply()
+      if (reply !== undefined) return reply
+      if (!(await this.#isFromNode())) return this.outcome as Bytes
+      if ((retries > 0 && this.#givesUp()) || !(await this.#waitForRetry(retries))) return this.lastReply()
+      this.#chooseNode()
+      await this.attempt()
+    }
+  }
+
+  #endAttempt(): void {
+    if (this.#isFinishing) this.#write?.noteChange()
+    else if (this.#write !== undefined) this.sender.parts.writeOrder.remove(this.#write)
+    this.#onOutcome!(this)
+  }
+
   get #waitedMs(): number {
     return performance.now() - this.#failedAtMs!
   }
 
   #noteSuccess(): void {
     this.sender.port.hasLogin = true
-    this.sender.parts.laterWrites.note(this.command, this.#arrivedAtMs)
+    if (this.#write !== undefined) this.sender.parts.writeOrder.noteRun(this.#write)
   }
 
   #givesUp(): boolean {

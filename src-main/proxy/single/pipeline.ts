@@ -32,6 +32,7 @@ export class Pipeline {
   /** Of the commands under way: their node if they have only one, and whether any writes. */
   #onlyNode: NodeAddress | undefined
   #hasWrite = false
+  #newest: Errand | undefined
   #tableVersion = 0
   #isTroubled = false
   #isRetrying = false
@@ -50,12 +51,13 @@ export class Pipeline {
   /** @returns false if the command has to wait */
   send(command: CommandFacts, slot: number): boolean {
     const { version } = this.#courier.parts.map
-    if (this.#flights.size > 0 && (this.#isTroubled || version !== this.#tableVersion || this.#touchySlots.has(slot))) return false
+    if (this.#flights.size > 0 && (this.#isTroubled || this.#newest!.isHeld || version !== this.#tableVersion || this.#touchySlots.has(slot))) return false
     const errand = this.#courier.errand(command)
     if (!this.#keepsOrder(errand)) return false
     this.#tableVersion = version
     if (isTouchy(command)) this.#touchySlots.add(slot)
     this.#flights.push({ errand, turn: this.#courier.port.nextTurn() })
+    this.#newest = errand
     errand.send(this.#onOutcome)
     return true
   }
@@ -123,7 +125,7 @@ export class Pipeline {
   #land(reply: Bytes): void {
     const { errand, turn } = this.#flights.shift()!
     if (isTouchy(errand.command)) this.#touchySlots.delete(errand.command.slot as number)
-    if (this.#flights.size === 0) this.#isTroubled = false
+    if (this.#flights.size === 0) [this.#isTroubled, this.#newest] = [false, undefined]
     errand.release()
     this.#courier.port.answer(turn, reply)
   }

@@ -11,7 +11,6 @@ import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
 import { MAY_HAVE_RUN } from './errand.ts'
 import { isNotAvailable, notAvailable, runKeyless } from './keyless-commands.ts'
-import { OVERTAKEN_BY_OTHER } from './later-writes.ts'
 import { Pipeline } from './pipeline.ts'
 import { canBeSplit, runSplit } from './split-commands.ts'
 import { type Kind, Subscriptions } from './subscriptions.ts'
@@ -67,9 +66,8 @@ export class SingleSession implements Session {
   take(name: string, args: readonly Bytes[]): boolean {
     if (this.#isBusy) return false
     const command = this.#courier.factsOf(name, args)
-    const { refusalOf, laterWrites } = this.#courier.parts
     this.#courier.arrivedAtMs = this.#port.arrivedAtMs
-    const refusal = refusalOf(args) ?? (laterWrites.isOvertaken(command, this.#port.arrivedAtMs) ? OVERTAKEN_BY_OTHER : undefined)
+    const refusal = this.#courier.parts.refusalOf(args)
     const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening && !this.#courier.lacksLogin
     if (isPlain && typeof command.slot === 'number') return this.#pipeline.send(command, command.slot)
     if (!this.#port.isIdle) return false
@@ -137,7 +135,7 @@ export class SingleSession implements Session {
     if (name === 'quit') return this.#quit()
     if (name === 'reset') return this.#reset()
     const subscribing = SUBSCRIBING.exec(name)
-    if (this.#isOnlyListening && subscribing === null) return whileListening(command)
+    if (this.#isOnlyListening && subscribing === null) return this.#runWhileListening(command)
     const transactional = this.#runTransactional(command)
     if (transactional !== undefined) return transactional
     if (subscribing !== null) return this.#subscriptions[subscribing[2] === undefined ? 'subscribe' : 'unsubscribe'](subscribing[1] as Kind, args.slice(1))
@@ -161,7 +159,7 @@ export class SingleSession implements Session {
     switch (command.name) {
       case 'multi': return transaction.begin(command)
       case 'exec': return transaction.run(command)
-      case 'discard': return transaction.discard()
+      case 'discard': return this.#courier.discardRefusal === undefined ? transaction.discard() : this.#refuse(command, this.#courier.discardRefusal)
       case 'watch': return transaction.watch(command)
       default: return transaction.isOpen ? transaction.queue(command, this.#isRouted(command)) : command.name === 'unwatch' ? transaction.unwatch() : undefined
     }
@@ -192,6 +190,12 @@ export class SingleSession implements Session {
     return this.#courier.errand({ ...command, mayBlock: false }, map.ownerOf(slot)).finish()
   }
 
+  async #runWhileListening({ name, args }: CommandFacts): Promise<Bytes> {
+    if (name !== 'ping') return errorReply(`ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`)
+    const reply = await this.#courier.probe(['PING'])
+    return reply.startsWith('-NOPERM') ? reply : arrayReply([bulkReply('pong'), bulkReply(args[1] ?? '')])
+  }
+
   #noteBlocking(command: CommandFacts): CommandFacts {
     this.isBlocked = command.mayBlock
     return command
@@ -209,9 +213,4 @@ export class SingleSession implements Session {
     await this.#connection.reset()
     return '+RESET\r\n'
   }
-}
-
-function whileListening({ name, args }: CommandFacts): Bytes {
-  if (name === 'ping') return arrayReply([bulkReply('pong'), bulkReply(args[1] ?? '')])
-  return errorReply(`ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`)
 }

@@ -4,6 +4,7 @@ import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, integerOf, integerReply, isError, OK } from '../replies.ts'
 import type { Courier } from './courier.ts'
+import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
 /** Each part that is under way takes memory, and the time of all clients. */
 const KEYS_AT_ONCE = 128
@@ -50,7 +51,7 @@ export async function runSplit({ name, args }: CommandFacts, courier: Courier): 
     const replies = await Promise.all(parts.map((part) => courier.ask(courier.factsOf(name, part.args))))
     courier.replyBytes -= parts.length * PART_BYTES
     const error = replies.find(isError)
-    if (error !== undefined) return error
+    if (error !== undefined) return error === OVERTAKEN_BY_OTHER ? OVERTAKEN_IN_PART : error
     replies.forEach((reply, part) => split(reply).forEach((result, at) => (results[parts[part]!.positions[at]!] = result)))
   }
   return join(results)

@@ -28,7 +28,17 @@ class TransactionErrand extends Errand {
   /** The commands follow only once the node has accepted MULTI. Otherwise each would run by itself. */
   protected override write(link: NodeLink): void {
     const onLost = (failure: ConnectFailure): void => this.onLost(failure, false)
-    link.send(['MULTI'], { onLost, onReply: (reply) => (isError(reply) ? this.onReply(reply) : this.#writeQueued(link)) })
+    link.send(['MULTI'], { onLost, onReply: (reply) => (isError(reply) ? this.onReply(reply) : this.#writeInOrder(link)) })
+  }
+
+  /** The link may be in the transaction, or watch keys. */
+  protected override onOvertaken(link: NodeLink): void {
+    link.close()
+    super.onOvertaken(link)
+  }
+
+  #writeInOrder(link: NodeLink): void {
+    this.inOrder(link, () => this.#writeQueued(link))
   }
 
   #writeQueued(link: NodeLink): void {

@@ -81,7 +81,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     await delay(500)
     expect(await other.say('SET b new', 'SET {b}2 new', 'INCR {b}n', 'SET {b}3 first')).toEqual(['+OK', '+OK', ':1', '+OK'])
     held.write('SET {b}3 second')
-    expect((await held.read(9)).map((reply) => reply.split(' ')[0])).toEqual(['$-1', '-TRYAGAIN', '+OK', '-TRYAGAIN', '-EXECABORT', ':2', '+OK', '-TRYAGAIN', '+OK'])
+    expect((await held.read(9)).map((reply) => reply.split(' ')[0])).toEqual(['$-1', '-TRYAGAIN', '+OK', '+QUEUED', '-TRYAGAIN', ':2', '+OK', '-TRYAGAIN', '+OK'])
     expect(await cluster.nodes[0]!.call('mget', 'b', '{b}2', '{b}3')).toEqual(['new', 'new', 'second'])
   })
 
@@ -228,10 +228,10 @@ it.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('a single endp
   const { port } = await proxyFor('single', [cluster.address(0)])
   const [closing, later] = [clientAt(port), clientAt(port)]
   await later.ask('GET c')
-  const sent = closing.sayLast(...Array.from({ length: 3000 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']), 'SET c abandoned')
+  const sent = closing.sayLast(...Array.from({ length: 600 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']), 'SET c abandoned')
   await until('its first command is answered', () => closing.replies.length > 1)
   expect(await later.ask('SET c acknowledged')).toBe('+OK')
-  expect((await sent).at(-1)).toContain('did not run')
+  expect((await sent).at(-1)).toContain('It has not run')
   expect(await later.ask('GET c')).toBe('$12\r\nacknowledged')
 })
 

@@ -48,6 +48,14 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       }
     })
 
+    it('goes by the last login in HELLO, and by the rights to DISCARD and PING', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* &* +@all')
+      await everywhere('ACL SETUSER low on >pw ~b &* +@all -discard -ping')
+      const lines = ['HELLO 2 AUTH app pw AUTH low pw', 'GET a', 'MULTI', 'SET b 1', 'DISCARD', 'SET b 3', 'EXEC', 'GET b', 'SUBSCRIBE news', 'PING']
+      const [proxied, direct] = [await clientAt(await start()).say(...lines), await clientAt(cluster.nodes[0]!.port).say(...lines)]
+      expect(proxied.slice(1)).toEqual(direct.slice(1))
+    })
+
     it('takes no large request before a login, and any first one where none is needed', async () => {
       const port = await start()
       const large = ['SET', 'b', 'x'.repeat(1_000_000)]

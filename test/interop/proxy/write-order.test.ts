@@ -1,0 +1,93 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
+import { clientAt, proxyFor } from './proxy-lab.ts'
+import { LATE } from './raw-client.ts'
+
+/* A client that gives up on a command need not close. The keys a, b and c are on the third, the first and the second primary. */
+
+async function start(replicas: number, ...extra: string[]) {
+  const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas, extra })
+  onTestFinished(() => cluster.stop())
+  const proxy = await proxyFor('single', [cluster.address(0)])
+  return { nodes: cluster.nodes, proxy, connect: () => clientAt(proxy.port) }
+}
+
+describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'))('a single endpoint', () => {
+  it('runs writes and scripts that have all waited for a failover in the order in which they came', async () => {
+    const { nodes, connect } = await start(1)
+    const pairs = Array.from({ length: 24 }, () => [connect(), connect()] as const)
+    await Promise.all(pairs.flat().map((client) => client.ask('GET a')))
+    await nodes[2]!.crash()
+    await delay(200)
+    const replies = await Promise.all(pairs.map(async ([first, second], at) => {
+      await delay(17 * at)
+      return [await first.ask(at % 2 === 0 ? `SET {a}${at} old` : ['EVAL', 'redis.call("SET", KEYS[1], "old")', '1', `{a}${at}`], 500), await second.ask(`SET {a}${at} new`)]
+    }))
+    await Promise.all(pairs.map(([first]) => first.read(1)))
+    expect([replies, await connect().say(...pairs.map((_, at) => `GET {a}${at}`))]).toEqual([pairs.map(() => [LATE, '+OK']), pairs.map(() => '$3\r\nnew')])
+  })
+
+  it('lets nothing that has waited for a stopped node undo a later write', async () => {
+    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { child } = nodes[2]!.process
+    onTestFinished(() => void child.kill('SIGCONT'))
+    const cases = [['a', false, 'SET a old'], ['a', true, 'MULTI', 'SET a old', 'EXEC'], ['c', true, 'DEL a c'], ['c', true, 'MSET a x c old'], ['a', false, 'FLUSHALL']] as const
+    for (const [key, hasLinks, ...lines] of [...cases, ...cases]) {
+      const [first, second] = [connect(), connect()]
+      await Promise.all([first.say(...(hasLinks ? ['GET a', 'GET b', 'GET c'] : ['GET b'])), second.say('GET a', 'GET b', 'GET c')])
+      child.kill('SIGSTOP')
+      first.write(...lines)
+      await delay(500)
+      second.write(`SET ${key} new`)
+      await delay(200)
+      child.kill('SIGCONT')
+      await first.read(lines.length)
+      expect([lines, await second.read(1), await second.ask(`GET ${key}`)]).toEqual([lines, ['+OK'], '$3\r\nnew'])
+    }
+  })
+
+  it('ends a FLUSHALL that waits for a shard once others have written', async () => {
+    const { nodes, connect } = await start(1, '--cluster-require-full-coverage', 'no')
+    const [flusher, writer] = [connect(), connect()]
+    await writer.ask('SET c before')
+    await nodes[2]!.crash()
+    flusher.write('FLUSHALL')
+    await until('the other shards are empty', async () => (await nodes[1]!.call('dbsize')) === 0)
+    await delay(300)
+    expect(await writer.say('SET c new', 'SET a new')).toEqual(['+OK', '+OK'])
+    expect([await flusher.read(1), await writer.say('GET c', 'GET a')]).toEqual([[expect.stringContaining('may have run in part')], ['$3\r\nnew', '$3\r\nnew']])
+  })
+
+  it('lets no refused write affect a client that has half-closed', async () => {
+    const { nodes, connect } = await start(0, '--user', 'reader', 'on', '>pw', '~*', '+@read')
+    const [loader, reader] = [connect(), connect()]
+    await reader.ask('AUTH reader pw')
+    const sent = loader.sayLast(...Array.from({ length: 600 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']), 'SET c loaded')
+    await until('its first command is answered', () => loader.replies.length > 1)
+    expect([await reader.ask('SET c x'), (await sent).at(-1), await nodes[1]!.call('get', 'c')]).toEqual([expect.stringMatching(/^-NOPERM/), '+OK', 'loaded'])
+  })
+
+  it('refuses nothing of a long pipeline because another client waits', async () => {
+    const { connect } = await start(0)
+    connect().write('BLPOP jobs 0', 'PING')
+    const loader = connect()
+    const replies = new Set<string>()
+    for (let batch = 0; batch < 4; batch++) {
+      for (const reply of await loader.say(...Array.from({ length: 50_000 }, (_, at) => `SET {a}:session:0123456789abcdef:${batch}:${at} v`))) replies.add(reply)
+    }
+    expect(replies).toEqual(new Set(['+OK']))
+  })
+
+  it('holds no write back for a client that does not read its replies', async () => {
+    const { connect } = await start(0)
+    const [stalled, writer] = [connect(), connect()]
+    await stalled.ask(['SET', '{a}large', 'x'.repeat(1_000_000)])
+    stalled.socket.pause()
+    stalled.write(...Array.from({ length: 30 }, () => 'GET {a}large'), 'SET a old')
+    await delay(1000)
+    expect([await writer.ask('SET a new', 20_000), await writer.ask('GET a')]).toEqual(['+OK', '$3\r\nnew'])
+  })
+})
