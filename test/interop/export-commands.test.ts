@@ -1,9 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { startSandbox } from '../../src-main/library.ts'
-import { slotscope } from '../support/program.ts'
+import { run, slotscope } from '../support/program.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'slotscope-export-'))
 afterAll(() => rmSync(parent, { recursive: true }))
@@ -26,4 +26,12 @@ it('a review without options reads all documents of a Kubernetes export', async 
   const { code, stdout, stderr } = await slotscope(['review', await exported('kubernetes')])
   expect(stdout + stderr).toContain('Primaries: 3. Replicas: 3.')
   expect(code).toBe(0)
+})
+
+it('the scripts read a folder with a blank in its name, as CONFIG REWRITE saves it', async () => {
+  const folder = await exported('redis-conf')
+  const conf = join(folder, 'conf/redis-7000.conf')
+  appendFileSync(conf, 'dir "/srv/my shop/data/7000"\n')
+  const { stdout } = await run('sh', ['-c', '. "$(find "$0" -name common.sh)"; setting dir redis-server "$1"', folder, conf])
+  expect(stdout).toBe('/srv/my shop/data/7000\n')
 })

@@ -31,7 +31,7 @@ cli() { $TIMEOUT ${server}-cli${tlsOptions} "$@"; }
 # setting NAME SERVER CONF [OPTION VALUE...]: the value that the server gets from this command line.
 setting() (
   name=$1 conf=$3; shift 3
-  { cat "$conf"; printf '\n%s %s' "$@" | sed 's/^--//'; } | awk -v name="$name" '$1 == name { value = $2 } END { print value }' | tr -d '"\r'
+  { cat "$conf"; printf '\n%s %s' "$@" | sed 's/^--//'; } | tr -d '"\r' | awk -v name="$name" '$1 == name { sub(/^ *[^ ]+ +/, ""); sub(/ +$/, ""); value = $0 } END { print value }'
 )
 own_address() { echo "$(setting cluster-announce-ip "$@"):$(setting ${tls === undefined ? 'port' : 'tls-port'} "$@")"; }
 
