@@ -51,6 +51,8 @@ export type Outcome = Bytes | { readonly failure: ConnectFailure; readonly wasSe
 export class Errand implements Attempt, Waiter {
   readonly command: CommandFacts
   readonly visitor: Visitor
+  /** When its command reached the proxy. */
+  arrivedAtMs: number
   node: NodeAddress
   asking = false
   sentAtMs = 0
@@ -62,7 +64,6 @@ export class Errand implements Attempt, Waiter {
   /** It waits for its link or for another client's write, and nothing may be sent past it. */
   isHeld = false
   protected readonly sender: Sender
-  readonly #arrivedAtMs: number
   /** When its first attempt failed. In a pipeline, that may be long before its turn comes. */
   #failedAtMs: number | undefined
   /** Without the right to ASKING, two nodes would redirect to each other until the slot has moved. */
@@ -76,7 +77,7 @@ export class Errand implements Attempt, Waiter {
     this.command = command
     this.visitor = sender.visitor
     this.sender = sender
-    this.#arrivedAtMs = sender.arrivedAtMs
+    this.arrivedAtMs = sender.arrivedAtMs
     this.node = node ?? this.#likeliestNode()
   }
 
@@ -97,7 +98,7 @@ export class Errand implements Attempt, Waiter {
     this.sentAtMs = performance.now()
     if (sender.port.presence.isGone) return this.onLost(new LinkClosed(this.node), false)
     const link = (this.link = sender.linkTo(this.node))
-    this.#write ??= Write.of(this.commands, sender.port, this.#arrivedAtMs)
+    this.#write ??= Write.of(this.commands, sender.port, this.arrivedAtMs)
     // A server, too, runs a command that has been blocked after later ones.
     if (this.#write !== undefined && !this.command.mayBlock) {
       this.#write.node = this.node
@@ -185,7 +186,7 @@ export class Errand implements Attempt, Waiter {
     const obstacle = link.isOpen && !link.isClosed ? this.sender.parts.writeOrder.obstacleTo(write) : undefined
     if (obstacle === 'overtaken') return this.onOvertaken(link)
     if (obstacle === undefined && (link.isOpen || link.isClosed)) {
-      write.sentOn = link
+      write.noteSent(link)
       return send()
     }
     this.isHeld = true
@@ -217,7 +218,7 @@ export class Errand implements Attempt, Waiter {
 
   async #waitFor(other: Write): Promise<void> {
     const changed = other.changed.then(() => true)
-    while (!this.sender.port.presence.isGone && other.sentOn?.isPaused !== true) if (await inTime(changed, MOST_PAUSE_MS)) return
+    while (!this.sender.port.presence.isGone && !other.isStalled) if (await inTime(changed, MOST_PAUSE_MS)) return
   }
 
   async #retryToEnd(): Promise<Bytes> {

@@ -71,6 +71,7 @@ export class Pipeline {
     scripts.noteReply(name, args, reply)
     if (inFull === undefined || (await hasReturnedNoScript(errand, inFull))) return reply
     const second = this.#courier.errand({ ...errand.command, args: inFull })
+    second.arrivedAtMs = errand.arrivedAtMs
     const secondReply = await second.finish().finally(() => second.release())
     // A user without the right to EVAL loads the script as it would without the proxy.
     return EVAL_FORBIDDEN.test(secondReply) ? reply : secondReply

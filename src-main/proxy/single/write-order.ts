@@ -10,8 +10,10 @@ export const OVERTAKEN_IN_PART = errorReply('TRYAGAIN This command has waited fo
 
 /** Commands that arrive within this time are simply concurrent. */
 const CONCURRENT_MS = 100
-/** They add to a value, take from it, or depend on it, and undo no other client's write. */
+const MOST_SILENCE_MS = 30_000
+/** They add to a value, take from it, or depend on it. Among each other, any order keeps what each has done. */
 const KEEPING = /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|[sx]add|pfadd|append|h?setnx|b?([lrsz]m?pop(min|max|lpush)?|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
+const EXPIRING = /^p?expire(at)?$/
 /** Stands for all keys of a node. */
 const ALL = Symbol('all keys')
 /** Each listed key takes memory that the budget doesn't count. */
@@ -35,6 +37,7 @@ export class Write {
   sentOn: NodeLink | undefined
   isListed = false
   readonly #commands: readonly CommandFacts[]
+  #sentAtMs = 0
   #change: PromiseWithResolvers<void> | undefined
 
   private constructor(commands: readonly CommandFacts[], writer: Writer, arrivedAtMs: number) {
@@ -56,9 +59,14 @@ export class Write {
     return this.keys.length > MOST_LISTED_KEYS ? [ALL] : this.keys
   }
 
-  /** The keys whose values it sets or removes, whatever they are. */
+  /** The keys whose values or expiries it sets or removes, whatever they were. */
   get overwrittenKeys(): Write['keys'] {
-    return this.#commands.filter(({ name }) => !KEEPING.test(name) && !isScript(name)).flatMap(keysOf)
+    return this.#commands.filter(({ name }) => isOverwriting(name)).flatMap(keysOf)
+  }
+
+  /** The same, without those of which it sets only the expiry. */
+  get replacedKeys(): Write['keys'] {
+    return this.#commands.filter(({ name }) => isOverwriting(name) && !EXPIRING.test(name)).flatMap(keysOf)
   }
 
   /** Resolves with its next outcome, or when it is over. */
@@ -66,11 +74,25 @@ export class Write {
     return (this.#change ??= Promise.withResolvers()).promise
   }
 
+  /** It was sent, and its outcome may never show: its client doesn't read, or its link has been silent for longer than a failover takes. */
+  get isStalled(): boolean {
+    return this.sentOn !== undefined && (this.sentOn.isPaused || performance.now() - this.#sentAtMs > MOST_SILENCE_MS)
+  }
+
+  noteSent(link: NodeLink): void {
+    this.sentOn = link
+    this.#sentAtMs = performance.now()
+  }
+
   noteChange(): void {
     this.sentOn = undefined
     this.#change?.resolve()
     this.#change = undefined
   }
+}
+
+function isOverwriting(name: string): boolean {
+  return !KEEPING.test(name) && !isScript(name)
 }
 
 function keysOf({ name, keys, isRead }: CommandFacts): Write['keys'] {
@@ -85,16 +107,18 @@ function keysOf({ name, keys, isRead }: CommandFacts): Write['keys'] {
 export class WriteOrder {
   /** The writes that are under way or being retried, by key and writer, in the order of their arrival. */
   readonly #open = new Map<Write['keys'][number], Map<Writer, Write[]>>()
-  readonly #later: LaterWrites
+  readonly #written: LaterWrites
+  readonly #replaced: LaterWrites
   #isWatching = false
 
   constructor(mostBytes: number) {
-    this.#later = new LaterWrites(mostBytes)
+    this.#written = new LaterWrites(mostBytes / 2)
+    this.#replaced = new LaterWrites(mostBytes / 2)
   }
 
   /** @param isWatching whether any client is delayed. Otherwise all open writes are concurrent. */
   watch(isWatching: boolean): void {
-    if (this.#isWatching && !isWatching) this.#later.clear()
+    if (this.#isWatching && !isWatching) for (const table of [this.#written, this.#replaced]) table.clear()
     this.#isWatching = isWatching
   }
 
@@ -124,13 +148,10 @@ export class WriteOrder {
   }
 
   /** For a write that a node has run. One that it has refused, as for lack of rights, affects no other client. */
-  noteRun({ keys, arrivedAtMs }: Write): void {
-    if (this.#isWatching) for (const key of keys) this.#later.note(key === ALL ? undefined : key, arrivedAtMs)
-  }
-
-  /** Whether a later write has run that this one would undo. */
-  isOvertaken(write: Write): boolean {
-    return write.writer.isDelayed && write.overwrittenKeys.some((key) => this.#later.lastArrivalMs(key === ALL ? undefined : key) - write.arrivedAtMs > CONCURRENT_MS)
+  noteRun(write: Write): void {
+    if (!this.#isWatching) return
+    for (const key of write.keys) this.#written.note(key === ALL ? undefined : key, write.arrivedAtMs)
+    for (const key of write.replacedKeys) this.#replaced.note(key === ALL ? undefined : key, write.arrivedAtMs)
   }
 
   /**
@@ -139,33 +160,39 @@ export class WriteOrder {
    */
   obstacleTo(write: Write): Write | 'overtaken' | undefined {
     if (!this.#isWatching) return undefined
-    if (this.isOvertaken(write)) return 'overtaken'
+    if (write.writer.isDelayed && this.#isOvertaken(write)) return 'overtaken'
     const later = write.writer.isDelayed ? this.#sentAfter(write) : undefined
-    // Its client doesn't read, so its outcome may never show.
-    return later === undefined ? this.#lastBefore(write) : later.sentOn!.isPaused ? 'overtaken' : later
+    return later === undefined ? this.#lastBefore(write) : later.isStalled ? 'overtaken' : later
+  }
+
+  /** Whether it would overwrite a later write, or change a value that one has set. */
+  #isOvertaken({ keys, overwrittenKeys, arrivedAtMs }: Write): boolean {
+    const isLaterIn = (table: LaterWrites, key: Bytes | typeof ALL): boolean => table.lastArrivalMs(key === ALL ? undefined : key) - arrivedAtMs > CONCURRENT_MS
+    return overwrittenKeys.some((key) => isLaterIn(this.#written, key)) || keys.some((key) => isLaterIn(this.#replaced, key))
   }
 
   #sentAfter(write: Write): Write | undefined {
-    for (const others of this.#othersOn(write.overwrittenKeys, write)) {
-      const sent = others.at(-1)!.arrivedAtMs - write.arrivedAtMs > CONCURRENT_MS ? others.findLast((other) => other.sentOn !== undefined && mayMeet(other, write)) : undefined
-      if (sent !== undefined && sent.arrivedAtMs - write.arrivedAtMs > CONCURRENT_MS) return sent
+    const isLater = ({ arrivedAtMs }: Write): boolean => arrivedAtMs - write.arrivedAtMs > CONCURRENT_MS
+    const overwrites = write.overwrittenKeys.length > 0
+    for (const others of this.#othersOn(write)) {
+      const sent = isLater(others.at(-1)!) ? others.findLast((other) => other.sentOn !== undefined && isLater(other) && mayMeet(other, write) && (overwrites || other.replacedKeys.length > 0)) : undefined
+      if (sent !== undefined) return sent
     }
     return undefined
   }
 
-  /** A write whose reply only lies unread has run. */
   #lastBefore(write: Write): Write | undefined {
     let last: Write | undefined
-    for (const others of this.#othersOn(write.listedKeys, write)) {
+    for (const others of this.#othersOn(write)) {
       const first = others.find((other) => mayMeet(other, write))
-      const isBefore = first !== undefined && write.arrivedAtMs - first.arrivedAtMs > CONCURRENT_MS && first.sentOn?.isPaused !== true
+      const isBefore = first !== undefined && write.arrivedAtMs - first.arrivedAtMs > CONCURRENT_MS && !first.isStalled
       if (isBefore && first.arrivedAtMs > (last?.arrivedAtMs ?? -Infinity)) last = first
     }
     return last
   }
 
-  *#othersOn(keys: Write['keys'], { writer }: Write): Generator<readonly Write[]> {
-    for (const key of keys.length === 0 ? [] : keys.includes(ALL) ? this.#open.keys() : [...keys, ALL] as const) {
+  *#othersOn({ listedKeys: keys, writer }: Write): Generator<readonly Write[]> {
+    for (const key of keys.includes(ALL) ? this.#open.keys() : [...keys, ALL] as const) {
       for (const [other, writes] of this.#open.get(key) ?? []) if (other !== writer) yield writes
     }
   }

@@ -34,7 +34,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
-    const cases = [['a', false, 'SET a old'], ['a', true, 'MULTI', 'SET a old', 'EXEC'], ['c', true, 'DEL a c'], ['c', true, 'MSET a x c old'], ['a', false, 'FLUSHALL']] as const
+    const cases = [['a', false, 'SET a old'], ['a', true, 'MULTI', 'SET a old', 'EXEC'], ['c', true, 'DEL a c'], ['c', true, 'MSET a x c old'], ['c', true, 'GET a', 'APPEND c old'], ['c', true, 'GET a', ['EVAL', 'redis.call("DEL", KEYS[1])', '1', 'c']], ['a', false, 'FLUSHALL']] as const
     for (const [key, hasLinks, ...lines] of [...cases, ...cases]) {
       const [first, second] = [connect(), connect()]
       await Promise.all([first.say(...(hasLinks ? ['GET a', 'GET b', 'GET c'] : ['GET b'])), second.say('GET a', 'GET b', 'GET c')])
