@@ -17,6 +17,7 @@ export const CHINESE: TerminalWords = {
     multi: '未发送：它所属的 MULTI 没有生效（执行失败，或连接已断开）。请用 DISCARD 结束事务，然后重新开始。',
     watch: '未发送：之前的 WATCH 没有生效（执行失败，或连接已断开）。请用 DISCARD 结束事务，然后重新开始。',
     exec: '未发送。此事务中的命令都没有执行。',
+    select: '未发送：事务中的 SELECT 没有执行。请用 SELECT 选择数据库。',
     login: '未发送：登录状态已随连接丢失。请用 AUTH 重新登录。',
   },
   redirectInTransaction: '没有跟随：事务只能在一个节点上进行，它的键必须在同一个槽。',

@@ -68,9 +68,9 @@ export class CommandBatch {
     for (let at = 0; at < all.length; ) {
       const requests = all.slice(at, at + this.size)
       const from = this.link.address
-      const { db, wantedDb, isLoginLost } = this.conversation.state
+      const { db, wantedDb, isLoginLost, isSelectLost } = this.conversation.state
       // A read-only connection checks each command by itself.
-      if (requests.length > 1 && this.link.access.path?.guard?.isOn !== true && db === wantedDb && !isLoginLost && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
+      if (requests.length > 1 && this.link.access.path?.guard?.isOn !== true && db === wantedDb && !isLoginLost && !isSelectLost && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
         const replyBytes = await this.show(requests, from)
         this.size = Math.max(2, Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))))
         at += requests.length

@@ -152,9 +152,10 @@ export class Conversation {
    * only commands without keys are sent.
    */
   maySend(args: readonly Bytes[]): boolean {
-    const { db, wantedDb, isLoginLost } = this.state
+    const { db, wantedDb, isLoginLost, isSelectLost } = this.state
     if (isKnownToLook(args) || isStreamCommand(args)) return true
     if (isLoginLost) return this.refuse(this.words.withheld.login)
+    if (isSelectLost) return this.refuse(this.words.withheld.select)
     return db === wantedDb || this.refuse(`Not sent, because database ${wantedDb} is not selected. Log in, or choose a database with SELECT.`)
   }
 

@@ -33,7 +33,11 @@ export class SessionState {
   missing: 'multi' | 'watch' | undefined
   /** Whether the connection may have another user than the one that was typed. */
   isLoginLost = false
+  /** A SELECT has not run because its transaction was lost or redirected, so later lines may be meant for either database. */
+  isSelectLost = false
   private dbBeforeMulti = 0
+  private hasQueuedSelect = false
+  private wasRedirected = false
 
   constructor(format: ReplyFormat, wantedDb = 0) {
     this.format = format
@@ -60,6 +64,7 @@ export class SessionState {
   /** Notes that the connection has ended, and with it MULTI and WATCH. */
   disconnected(): void {
     const missing = this.inTransaction ? 'multi' : (this.missing ?? (this.isWatching ? 'watch' : undefined))
+    this.isSelectLost ||= this.inTransaction && this.hasQueuedSelect
     if (this.inTransaction) this.end(true)
     this.isWatching = false
     this.missing = missing
@@ -80,6 +85,7 @@ export class SessionState {
     if (this.inTransaction) return
     if (name === 'watch' && args.length > 1) this.missing ??= 'watch'
     else if (name === 'multi' && args.length === 1) this.missing = 'multi'
+    else if (this.missing === 'multi' && name === 'select') this.isSelectLost = true
     else if (this.missing === 'multi' && endsTransaction(args)) this.missing = undefined
   }
 
@@ -87,11 +93,12 @@ export class SessionState {
   note(args: readonly Bytes[], reply: RespValue): void {
     const failed = reply.type === 'error'
     this.isJustBegun = false
+    this.wasRedirected ||= failed && /^(MOVED|ASK) /.test(reply.message)
     if (failed) this.noteWithheld(args)
     else if (loginOf(args) !== undefined) this.isLoginLost = false
     switch (asciiLower(args[0]!)) {
       case 'select':
-        if (args.length === 2 && !failed) this.db = this.wantedDb = Number.parseInt(args[1]!, 10) || 0
+        if (args.length === 2 && !failed) this.select(Number.parseInt(args[1]!, 10) || 0)
         return
       case 'multi':
         if (args.length === 1 && !failed) this.begin()
@@ -103,7 +110,9 @@ export class SessionState {
         if (!failed && !this.inTransaction) this.end(false)
         return
       case 'exec':
-        if (args.length === 1 && this.inTransaction) this.end(failed || reply.type === 'nil')
+        if (args.length !== 1 || !this.inTransaction) return
+        this.isSelectLost ||= failed && this.wasRedirected && this.hasQueuedSelect
+        this.end(failed || reply.type === 'nil')
         return
       case 'discard':
         if (args.length === 1 && !failed) this.end(true)
@@ -115,7 +124,14 @@ export class SessionState {
     }
   }
 
+  private select(db: number): void {
+    this.db = this.wantedDb = db
+    if (this.inTransaction) this.hasQueuedSelect = true
+    else this.isSelectLost = false
+  }
+
   private begin(): void {
+    this.hasQueuedSelect = this.wasRedirected = false
     this.inTransaction = this.isJustBegun = true
     this.dbBeforeMulti = this.db
   }
@@ -129,7 +145,7 @@ export class SessionState {
 
   private reset(): void {
     this.end(false)
-    this.isLoginLost = false
+    this.isLoginLost = this.isSelectLost = false
     this.db = this.wantedDb = 0
   }
 }

@@ -11,7 +11,7 @@ export interface TerminalWords {
   /** After a failover: the address of the new primary. */
   movedTo(address: string): string
   /** Why a command was not sent: it would have run without the MULTI, WATCH or login that came before it. */
-  readonly withheld: Readonly<Record<'multi' | 'watch' | 'exec' | 'login', string>>
+  readonly withheld: Readonly<Record<'multi' | 'watch' | 'exec' | 'select' | 'login', string>>
   /** Why a redirect is not followed between MULTI and EXEC. */
   readonly redirectInTransaction: string
   /** Why a redirect was not followed, so that the user sees the MOVED or ASK error itself. */
@@ -26,6 +26,7 @@ export const ENGLISH: TerminalWords = {
     multi: 'Not sent, because its MULTI is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
     watch: 'Not sent, because the WATCH before it is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
     exec: 'Not sent. No command of this transaction has run.',
+    select: 'Not sent, because the SELECT in a transaction has not run. Choose a database with SELECT.',
     login: 'Not sent, because the login was lost with its connection. Log in again with AUTH.',
   },
   redirectInTransaction: 'Not followed: a transaction stays on one node, and its keys must be in one slot.',

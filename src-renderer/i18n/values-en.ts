@@ -86,7 +86,7 @@ export const valuesEn = {
       gone: 'It is no longer there, so nothing was written.',
       unknown: 'The connection was lost before the answer came, so it is unknown whether this was done. Read the key again before you retry.',
       unconfirmed: 'The server took this edit, but may lose it: it is being replaced as the primary, or no sentinel could confirm that it still is one. Read the key again in a few seconds, before you retry.',
-      both: 'The key was copied to the new name, but not deleted: it changed meanwhile, or a node refused, didn’t answer or put off the copy’s expiry. Look at both keys.',
+      both: 'The key was copied to the new name, but not deleted: it changed meanwhile, no replica got the copy, or a node refused, didn’t answer or put off the copy’s expiry. Look at both keys.',
       raced: 'Another client changed the key at the same moment, and this edit may have replaced that change. Look at the key. A user who may run EVAL, or WATCH and MULTI, is safe from this.',
       partial: 'Only the first step of this edit is known to be done: a node refused the rest or didn’t answer. Look at the key and its expiry.',
     },

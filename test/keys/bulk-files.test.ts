@@ -65,7 +65,7 @@ describe('a table to import', () => {
   })
 
   it.each([
-    ...['ttl_ms', 'pttl', 'TTL in seconds', 'expires_at', 'expireAt', 'Expiration date', 'keyTTL', 'timeout', 'Valid until', 'Time to live', 'seconds', 'Duration', 'time_left', 'delete_at', '有效期'].map((name) => [name, 'an expiry']),
+    ...['ttl_ms', 'seconds_left', 'remaining_seconds', 'duration_ms', 'days left', '有効期限', 'pttl', 'TTL in seconds', 'expires_at', 'expireAt', 'Expiration date', 'keyTTL', 'timeout', 'Valid until', 'Time to live', 'seconds', 'Duration', 'time_left', 'delete_at', '有效期'].map((name) => [name, 'an expiry']),
     ...['field', 'Field name', 'hashKey', 'member', 'score', '字段'].map((name) => [name, 'a field']),
     ...['Data type', 'key_type', 'datatype', '数据类型'].map((name) => [name, 'a type']),
     ...['database', 'DB', 'db_index', 'dbNumber', '数据库'].map((name) => [name, 'a database']),

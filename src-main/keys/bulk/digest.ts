@@ -8,6 +8,8 @@ const EXPIRY_SLACK_MS = 1000
 
 /** Tells whether two readings of a value found the same, however each was cut into pieces, and in whatever order a scan gave the members. */
 export class Digest {
+  /** Of members and fields. */
+  count = 0
   #sum = 0n
   /** Counts the parts of a string and the items of a list, whose order matters. */
   #position = 0
@@ -16,6 +18,12 @@ export class Digest {
 
   get hasExpiringFields(): boolean {
     return this.#expiring.size > 0
+  }
+
+  /** How many of its fields have expired by now. */
+  get expiredCount(): number {
+    const nowMs = Date.now()
+    return [...this.#expiring.values()].filter((expiresAtMs) => expiresAtMs <= nowMs + EXPIRY_SLACK_MS).length
   }
 
   add(value: Value): void {
@@ -38,6 +46,7 @@ export class Digest {
   }
 
   #addElement(label: Bytes, content: Bytes, expiresAtMs?: number): void {
+    this.count++
     const hash = createHash('sha256').update(`${label.length}:${label}`, 'latin1').update(content, 'latin1').digest().readBigUInt64BE()
     if (expiresAtMs === undefined || this.#expiring.size >= MOST_EXPIRING_FIELDS) this.#sum += hash
     else this.#expiring.set(hash, expiresAtMs)

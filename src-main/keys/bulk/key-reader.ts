@@ -4,7 +4,7 @@ import { formatAddress } from '../../explorer/address.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type Courier, type Delivery, reasonOf, tookMs } from './courier.ts'
-import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
+import { type Field, type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { portionsOf as partsOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
 import { bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isExpiryVague, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
@@ -24,6 +24,7 @@ const SAMPLE_COUNT = '64'
 const GUESSED_ELEMENT_BYTES = 4096
 /** One command for such a value holds a server up for some milliseconds. */
 const MOST_BUSY_BYTES = 4 * 1024 * 1024
+const MOST_HASH_READS = 10
 /** The first byte of the dump of a hash without fields that expire. */
 const PLAIN_HASH_DUMP = /^[\x04\x09\x0d\x10]/
 
@@ -46,8 +47,7 @@ export class KeyReader {
     const large = sightings.filter((sighting) => !isSmall(sighting))
     for (const portion of portionsOf(sightings.filter(isSmall))) {
       if (this.#courier.isHalted()) return
-      const unsure = await this.#readWhole(portion, sink, { asDump, isLastTry: false })
-      large.push(...(await this.#readWhole(unsure.filter(isHash), sink, { asDump: false, isLastTry: true })), ...unsure.filter((sighting) => !isHash(sighting)))
+      large.push(...(await this.#readWhole(portion, sink, asDump)))
     }
     for (const sighting of large) {
       if (this.#courier.isHalted()) return
@@ -67,7 +67,7 @@ export class KeyReader {
       const hasChanged = error instanceof KeyTrouble && error.outcome === 'failed' && error.message === CHANGED
       if (!hasChanged || !READS.has(sighting.type) || bytesOf(sighting) > MOST_BUSY_BYTES) throw error
       const inParts: KeySink = { ...sink, takeWhole: async ([whole]) => whole && sink.takeLarge(sighting, piecesOf(whole)) }
-      if ((await this.#readWhole([sighting], inParts, { asDump: false, isLastTry: false })).length > 0) throw error
+      if ((await this.#readWhole([sighting], inParts, false)).length > 0) throw error
     }
   }
 
@@ -96,53 +96,83 @@ export class KeyReader {
 
   /**
    * @returns the keys that have to be read again. Those that got or lost their expiry meanwhile, for a new value must not get the expiry of the old one.
-   * Hashes that lost fields meanwhile, for they may have been replaced. And dumps of hashes whose fields expire, which go by the clock of their server.
-   * Also those whose expiries came in a slow answer.
+   * Those whose expiries came in a slow answer. And hashes that kept changing.
    */
-  async #readWhole(portion: readonly Sighting[], sink: KeySink, { asDump, isLastTry }: { asDump: boolean; isLastTry: boolean }): Promise<Sighting[]> {
-    if (portion.length === 0) return []
+  async #readWhole(portion: readonly Sighting[], sink: KeySink, asDump: boolean): Promise<Sighting[]> {
     const readOf = (type: string): Command => (asDump ? undefined : READS.get(type)) ?? ['DUMP']
     const deliveries = await this.#courier.deliver(portion.map(({ key, type }) => ({ key, commands: [[readOf(type)[0]!, key, ...readOf(type).slice(1)], ['PTTL', key]] })))
     const unsure = new Set<Bytes>()
+    const hashes: Piece[] = []
     const read = portion.flatMap((sighting, index) => unlessMissed(sighting.key, sink, (): Piece[] => {
-      const { key, type } = sighting
-      const value = valueOf(deliveries[index]!, readOf(type)[0] === 'DUMP' ? 'dump' : type)
-      const expiresAtMs = expiryIn(deliveries[index]!.replies[1], deliveries[index]!.answeredAtMs)
-      if ((expiresAtMs === undefined) !== (sighting.expiresAtMs === undefined) || (type === 'hash' && value.form === 'dump' && !PLAIN_HASH_DUMP.test(value.bytes))) unsure.add(key)
-      if (isExpiryVague(deliveries[index]!.replies[1], tookMs(deliveries[index]!))) unsure.add(key)
-      return unsure.has(key) ? [] : [{ key, type, value, expiresAtMs, part: 1, hasMore: false }]
+      const { key, type, at } = sighting
+      const piece = wholePieceOf(key, type, deliveries[index]!, readOf(type)[0] === 'DUMP' ? 'dump' : type)
+      const { value } = piece
+      // In a dump, fields expire by the clock of its server.
+      const mayHaveFieldExpiries = type === 'hash' && (value.form === 'dump' ? !PLAIN_HASH_DUMP.test(value.bytes) : !this.#withoutFieldExpiry.has(formatAddress(at)))
+      if (!isSettled(piece, sighting, deliveries[index]!)) unsure.add(key)
+      else if (mayHaveFieldExpiries) hashes.push(piece)
+      else return [piece]
+      return []
     }))
-    const asksFields = portion.some(({ at }) => !this.#withoutFieldExpiry.has(formatAddress(at)))
-    const pieces = asksFields ? await this.#withFieldExpiries(read, sink, unsure, isLastTry) : read
-    await sink.takeWhole(pieces)
+    await sink.takeWhole([...read, ...(await this.#withFieldExpiries(hashes, sink, unsure))])
     return portion.filter(({ key }) => unsure.has(key))
   }
 
-  /** @param unsure gets the hashes that have to be read again, which are then left out */
-  async #withFieldExpiries(pieces: readonly Piece[], sink: KeySink, unsure: Set<Bytes>, isLastTry: boolean): Promise<readonly Piece[]> {
-    const hashes = pieces.flatMap((piece) => (piece.value.form === 'hash' ? [{ piece, key: piece.key, fields: piece.value.fields }] : []))
-    const deliveries = await this.#courier.deliver(hashes.map(({ key, fields }) => ({ key, commands: [fieldExpiryCommand(key, fields)] })))
-    for (const { failure, at } of deliveries) if (isUnknownCommand(failure)) this.#withoutFieldExpiry.add(formatAddress(at!))
-    const read = hashes.flatMap(({ piece, key, fields }, index) => unlessMissed(key, sink, (): Piece[] => {
-      const { failure, replies: [reply], answeredAtMs } = deliveries[index]!
-      if (isUnknownCommand(failure)) return [piece]
-      if (failure !== undefined) throw new KeyTrouble(failure)
-      const living = withFieldExpiries(fields, reply, answeredAtMs)
-      if ((living.length < fields.length && !isLastTry) || isExpiryVague(reply, tookMs(deliveries[index]!))) unsure.add(key)
-      if (unsure.has(key)) return []
-      if (living.length === 0) throw new KeyTrouble('', 'gone')
-      return [{ ...piece, value: { form: 'hash', fields: living } }]
-    }))
-    return [...pieces.filter(({ value }) => value.form !== 'hash'), ...read]
+  /**
+   * HPTTL takes the names of fields, and says the same of one that has expired and one that a client has replaced by another. So a hash
+   * that has lost a field is read again right after HPTTL, until that shows no field whose expiry is unknown.
+   * @param unsure gets those that never got that far
+   */
+  async #withFieldExpiries(hashes: readonly Piece[], sink: KeySink, unsure: Set<Bytes>): Promise<Piece[]> {
+    const whole: Piece[] = []
+    let open = hashes
+    for (let round = 0; round < MOST_HASH_READS && open.length > 0; round++) {
+      const deliveries = await this.#courier.deliver(open.map(({ key, value }) => ({ key, commands: hashQuestions(key, value, round > 0) })))
+      open = open.flatMap((before, index) => unlessMissed(before.key, sink, (): Piece[] => {
+        const { now, isWhole } = this.#judgeHash(before, deliveries[index]!)
+        if (isWhole) whole.push(now)
+        return isWhole ? [] : [now]
+      }))
+    }
+    for (const { key } of open) unsure.add(key)
+    return whole
   }
+
+  /** @param delivery of `hashQuestions` @throws KeyTrouble */
+  #judgeHash(before: Piece, delivery: Delivery): { now: Piece; isWhole: boolean } {
+    const [hpttl, ...replies] = delivery.replies
+    const lacksCommand = hpttl?.type === 'error' && isUnknownCommand(hpttl.message)
+    const failed = (lacksCommand ? replies : delivery.replies).find((reply) => reply.type === 'error')
+    if (failed !== undefined) throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? CHANGED : reasonOf(failed.message))
+    if (lacksCommand) this.#withoutFieldExpiry.add(formatAddress(delivery.at!))
+    const reading = { ...delivery, replies, failure: undefined }
+    const now = replies.length === 0 ? before : wholePieceOf(before.key, 'hash', reading, 'hash')
+    if (!isSettled(now, before, reading) || before.value.form !== 'hash' || now.value.form !== 'hash') return { now, isWhole: false }
+    if (lacksCommand) return { now, isWhole: true }
+    const expiries = new Map(withFieldExpiries(before.value.fields, hpttl, delivery.answeredAtMs).map(([name, , expiresAtMs]) => [name, expiresAtMs]))
+    if (isExpiryVague(hpttl, tookMs(delivery)) || now.value.fields.some(([name]) => !expiries.has(name))) return { now, isWhole: false }
+    const fields = now.value.fields.map(([name, content]): Field => (expiries.get(name) === undefined ? [name, content] : [name, content, expiries.get(name)!]))
+    return { now: { ...now, value: { form: 'hash', fields } }, isWhole: true }
+  }
+}
+
+/** A dump doesn't tell the names of its fields. */
+function hashQuestions(key: Bytes, value: Value, readsAgain: boolean): Command[] {
+  const reading = [['HGETALL', key], ['PTTL', key]]
+  return value.form === 'hash' ? [fieldExpiryCommand(key, value.fields), ...(readsAgain ? reading : [])] : [['TYPE', key], ...reading]
+}
+
+/** @param delivery of the command that reads the value, and PTTL @throws KeyTrouble */
+function wholePieceOf(key: Bytes, type: string, delivery: Delivery, form: string): Piece {
+  return { key, type, value: valueOf(delivery, form), expiresAtMs: expiryIn(delivery.replies[1], delivery.answeredAtMs), part: 1, hasMore: false }
+}
+
+function isSettled(now: Piece, before: Pick<Piece, 'expiresAtMs'>, delivery: Delivery): boolean {
+  return (now.expiresAtMs === undefined) === (before.expiresAtMs === undefined) && !isExpiryVague(delivery.replies[1], tookMs(delivery))
 }
 
 async function* piecesOf(whole: Piece): AsyncGenerator<Piece> {
   yield* partsOf(whole.value).map((value, index, all) => ({ ...whole, value, part: index + 1, hasMore: index + 1 < all.length }))
-}
-
-function isHash({ type }: Sighting): boolean {
-  return type === 'hash'
 }
 
 function bytesOf({ sizeBytes, guessedBytes }: Sighting): number {

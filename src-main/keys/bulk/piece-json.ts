@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import { bytesFromText } from '../../engine/text.ts'
-import { type Field, fieldExpiriesOf, type Piece, type StreamState, type Value } from './piece.ts'
+import { type Field, fieldExpiriesOf, LATEST_EXPIRY_MS, type Piece, type StreamState, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 
 /* Keys as JSON. Bytes that are UTF-8 are a string, and all others are {"base64": "…"}. */
@@ -59,7 +59,7 @@ export function pieceOfJson(data: unknown): Piece {
   if (!parsed.success) throw new KeyTrouble(`its field "${(v.getDotPath(parsed.issues[0]) ?? 'key').slice(0, 40)}" is missing, wrong or unknown`)
   const { key, type, expiresAtMs, part, more, value } = parsed.output
   refuseAncient([expiresAtMs ?? Infinity])
-  return { key, type, value: valueOfJson(asciiLower(type), value, part === 1 && !more), expiresAtMs: expiresAtMs ?? undefined, part, hasMore: more }
+  return { key, type, value: valueOfJson(asciiLower(type), value, part === 1 && !more), expiresAtMs: typeof expiresAtMs === 'number' ? Math.min(expiresAtMs, LATEST_EXPIRY_MS) : undefined, part, hasMore: more }
 }
 
 /** @param isWhole a part of a value may be empty, but not all of it @throws KeyTrouble */

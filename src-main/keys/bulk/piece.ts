@@ -50,6 +50,9 @@ export interface Piece {
 /** About the size of a part, and of all that is asked of a node at once. */
 export const PIECE_BYTES = 256 * 1024
 
+/** A server's highest expiry is rounded up, as a number, to one that it refuses. */
+export const LATEST_EXPIRY_MS = 2 ** 63 - 2 ** 40
+
 export function isWhole({ part, hasMore }: Piece): boolean {
   return part === 1 && !hasMore
 }

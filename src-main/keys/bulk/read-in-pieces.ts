@@ -4,6 +4,7 @@ import { sameAddress } from '../../explorer/address.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { NodeConnection } from '../../explorer/node-connection.ts'
+import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type Courier, reasonOf } from './courier.ts'
 import { Digest } from './digest.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
@@ -83,7 +84,7 @@ async function* piecesOf(connection: NodeConnection, ask: Ask, sighting: Sightin
   const isUntouched = isWatched && (await wasUntouched(connection))
   // WATCH also takes a field that expires for a change.
   const readsAgain = digest !== undefined && !isUntouched && (!isWatched || digest.hasExpiringFields)
-  const isSame = readsAgain ? digest.equals(await digestOf(valuesOf(ask, sighting))) : isUntouched || !isGuarded
+  const isSame = readsAgain ? await isStillSame(ask, sighting, digest) : isUntouched || !isGuarded
   if (readsAgain) await confirmType(ask, sighting)
   // The expiry of the last piece counts.
   const lastExpiresAtMs = isUntouched ? expiresAtMs : expiryIn(await ask(['PTTL', key]))
@@ -111,10 +112,13 @@ async function wasUntouched(connection: NodeConnection): Promise<boolean> {
   return end.type === 'array'
 }
 
-async function digestOf(values: AsyncIterable<Value>): Promise<Digest> {
-  const digest = new Digest()
-  for await (const value of values) digest.add(value)
-  return digest
+/** Both scans can miss an element that is replaced by another all the time, but the length counts it. It may also count fields that have just expired. */
+async function isStillSame(ask: Ask, sighting: Sighting, first: Digest): Promise<boolean> {
+  const { key, type } = sighting
+  const second = new Digest()
+  for await (const value of valuesOf(ask, sighting)) second.add(value)
+  if (!first.equals(second)) return false
+  return !SCANS.has(type) || Number(bytesIn(await ask([LENGTH_COMMANDS.get(type)!, key]))) <= second.count + first.expiredCount
 }
 
 function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection, { at, isAsked }: Sighting): Ask {

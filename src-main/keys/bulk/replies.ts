@@ -1,7 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
 import type { Command } from './courier.ts'
-import { type Field, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
+import { type Field, LATEST_EXPIRY_MS, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 
 /** Sends commands about the key that is being read. @throws KeyTrouble for an error */
@@ -39,7 +39,7 @@ export function collectionOf(type: string, flat: readonly Bytes[]): Value {
 export function expiryIn(pttl: RespValue | undefined, answeredAtMs = Date.now()): number | undefined {
   if (bytesIn(pttl) === MISSING) throw new KeyTrouble('', 'gone')
   const ttlMs = Number(bytesIn(pttl))
-  return ttlMs < 0 ? undefined : answeredAtMs + ttlMs
+  return ttlMs < 0 ? undefined : Math.min(answeredAtMs + ttlMs, LATEST_EXPIRY_MS)
 }
 
 /** A TTL counts from some time between the question and the answer. @param reply to PTTL or HPTTL */

@@ -22,6 +22,7 @@ const LACKING = 'RESTORE is refused, and other commands can’t copy all of this
 /** By how much two readings of one expiry may differ, beyond the time that they took. */
 const EXPIRY_SLACK_MS = 50
 const MOST_READS = 3
+const REPLICA_WAIT_MS = '2000'
 
 /** A key as it was before it was copied. */
 interface Original {
@@ -100,10 +101,18 @@ async function finish(source: KeyLine, target: KeyLine, original: Original): Pro
   const copy = await readHead(target)
   if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
   if (copy.type !== head.type || copy.length !== head.length || outlives(copy, original)) return 'both'
+  if (!(await isReplicated(target, copy))) return 'both'
   const sameExpiry = await expiryCheck(source, original)
   if (sameExpiry === undefined) return 'both'
   const checks = [sameExpiry, { command: ['DUMP', source.key], version: dump.version, otherwise: 'both' } as const]
   return writeChecked(source, { checks, writes: [deletion], withoutTransaction: () => deleteUnwatched(source, target, original) })
+}
+
+/** A failover could otherwise lose the copy after the original is gone. WAIT covers what was written over its connection, which all edits share. */
+async function isReplicated(target: KeyLine, { node }: KeyHead): Promise<boolean> {
+  if (!target.reach.nodes.some(({ shard, role }) => shard === node.shard && role === 'replica')) return true
+  const [reply] = await target.ask(['WAIT', '1', REPLICA_WAIT_MS])
+  return isBarred(reply!) || (numberOf(reply) ?? 0) > 0
 }
 
 /** A TTL counts from when the node runs RESTORE, which may have waited there. */

@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
-import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { parseClusterNodes } from '../../explorer/cluster-nodes-text.ts'
+import { ConnectFailure, unlessLost } from '../../explorer/connect-failure.ts'
 import { BUSY_SHARES } from '../../explorer/reach/pace.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
@@ -40,6 +42,7 @@ export class KeyWalk {
   readonly #options: KeyWalkOptions
   readonly #lanes: readonly Lane[]
   readonly #slotsAtStart: string
+  readonly #shardsAtStart: Topology['shards']
   readonly #unservedSlotCount: number
   #lastSeen: Topology | undefined
   #haveSlotsMoved = false
@@ -52,6 +55,7 @@ export class KeyWalk {
     this.#reach = reach
     this.#options = options
     this.#slotsAtStart = slotsText(topology)
+    this.#shardsAtStart = topology.shards
     this.#unservedSlotCount = unservedSlotCount(topology, options.filter)
     this.#lanes = reach.primaries.filter((node) => mayHold(topology, node, options.filter)).map((node) => ({ node, scan: undefined, state: 'scanning', foundCount: 0, restartCount: 0, failure: undefined }))
   }
@@ -89,6 +93,7 @@ export class KeyWalk {
 
   async #walk(lane: Lane): Promise<void> {
     try {
+      await this.#askForOwnSlots(lane.node)
       while (lane.state === 'scanning') await this.#step(lane)
     } catch (error) {
       lane.state = 'stopped'
@@ -158,8 +163,19 @@ export class KeyWalk {
   /** A short scan ends before the next picture is due, and would not learn of a move. */
   async #lookAtSlotsOnceMore(): Promise<void> {
     if (this.#isOver) return
-    await this.#reach.lookNow()
+    await Promise.all([this.#reach.lookNow(), ...this.#lanes.filter(({ state }) => state === 'done').map(({ node }) => this.#askForOwnSlots(node))])
     this.#noteMoves()
+  }
+
+  /** The picture has the slots as one node saw them, some time ago. A primary that doesn't answer fails its scan, or the checks of a job. */
+  async #askForOwnSlots(node: NodeLabel): Promise<void> {
+    const { kind, barred = [] } = this.#reach.topology
+    if (kind !== 'cluster' || barred.includes('CLUSTER NODES') || this.#isOver) return
+    const reply = await unlessLost(this.#reach.sharedTo(node).then((connection) => connection.send(['CLUSTER', 'NODES'])))
+    const own = parseClusterNodes(replyBytes(reply) ?? '').find(({ flags }) => flags.has('myself'))
+    if (own?.role !== 'primary') return
+    const expected = this.#shardsAtStart.find(({ letter }) => letter === node.shard)?.slotRanges ?? []
+    this.#haveSlotsMoved ||= own.migrating.length + own.importing.length > 0 || own.slotRanges.join(' ') !== expected.join(' ')
   }
 
   #noteMoves(): void {

@@ -58,7 +58,8 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
   describe.each([[[]], [['-c']]])('with %j, when the connection is cut', (options) => {
     it.each([
       ['multi; set a 1', 'set b 1; 2 incr c; exec', 'its MULTI is not in effect'],
-      ['multi; select 3', 'set b 1; exec', 'its MULTI is not in effect'],
+      ['multi; select 3', 'set b 1; exec; set c 1; select 0', 'its MULTI is not in effect'],
+      ['multi', 'select 3; exec; set c 1; select 0', 'the SELECT in a transaction has not run'],
       ['multi; set a 1', 'exec', 'No command of this transaction has run'],
       ['multi', `${'set b 1; '.repeat(200)}exec`, 'its MULTI is not in effect'],
       ['watch a', 'get a; watch b; multi; set a 1; exec', 'the WATCH before it is not in effect'],
@@ -148,6 +149,11 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
       expect([await keysOf(first), await keysOf(second)]).toEqual([[], []])
       expect(await cli(['-c', '-p', first.port], linesOf('watch a; multi; set a 1; exec'))).toMatchObject({ code: 0, stderr: '' })
       expect(await second.call('get', 'a')).toBe('1')
+    })
+
+    it('sends no write after a redirect has kept a SELECT from running', async () => {
+      expect(await cli(['-c', '-p', first.port], linesOf('multi; select 0; set a 1; exec; set {a}later 1'))).toMatchObject({ code: 1, stderr: containing('the SELECT in a transaction has not run') })
+      expect(await keysOf(second)).toEqual([])
     })
 
     it('begins a transaction again where its first command is sent on', async () => {

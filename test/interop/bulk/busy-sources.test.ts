@@ -1,0 +1,86 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { isKindMissing } from '../../support/server-kinds.ts'
+import { until } from '../../support/until.ts'
+import { TribCluster } from '../trib-cluster.ts'
+import { BulkLab, type Standalone, verdictOf } from './bulk-lab.ts'
+
+const WHAT = 'bulk work on keys that clients change'
+const KINDS = (['redis-8.8', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT))
+
+let lab: BulkLab
+beforeAll(async () => void (lab = await BulkLab.open()))
+afterAll(() => lab.close())
+
+/** Replaces one field of each hash by another, in one step, until the test ends. */
+async function rotateFields({ port }: Standalone, keys: readonly string[], pauseMs: number): Promise<void> {
+  const client = lab.client(port)
+  const rotate = (turn: number) => client.multi(keys.flatMap((key) => [['hset', key, `t${turn + 1}`, 'v'], ['hdel', key, `t${turn}`], ['call', 'HEXPIRE', key, 9000, 'FIELDS', 1, `t${turn + 1}`]])).exec()
+  let isOver = false
+  await rotate(0)
+  const rotating = (async () => {
+    for (let turn = 1; !isOver; turn++) await Promise.all([rotate(turn), delay(pauseMs)])
+  })()
+  onTestFinished(() => ((isOver = true), rotating))
+}
+
+describe.each(KINDS)('on %s', (kind) => {
+  it('a hash whose fields are replaced all the time is copied as it was at some moment', async () => {
+    const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
+    await source.client.pipeline(Array.from({ length: 900 }, (_, at) => ['hset', `user:${at}`, 'name', 'x'])).hset('account', 'owner', 'x').exec()
+    await rotateFields(source, ['tokens', 'account'], 50)
+    for (let round = 0; round < 3; round++) {
+      await target.client.flushall()
+      const { state } = await lab.copy(source.id, target.id, {}, 'normal')
+      expect([state, await target.client.hlen('tokens'), await target.client.hlen('account')]).toEqual(['complete', 1, 2])
+    }
+  })
+
+  it('such a hash that is read in pieces has all its fields, or fails', async () => {
+    const source = await lab.standalone(kind)
+    await source.client.hset('large', ...Array.from({ length: 2000 }, (_, at) => [`field:${at}`, 'x'.repeat(200)]).flat())
+    await rotateFields(source, ['large'], 5)
+    for (const id of [source.id, await lab.connectAs(source, '~* +@read +info +hello +ping')]) {
+      const { job, file } = await lab.export(id, 'jsonl', 'normal')
+      const fieldCount = file.toString().trim().split('\n').reduce((sum, line) => sum + ((JSON.parse(line) as { value?: unknown[] }).value?.length ?? 0), 0)
+      expect(job.state === 'complete' ? fieldCount : await lab.reasons(job)).toEqual(job.state === 'complete' ? 2001 : [expect.stringContaining('changed')])
+    }
+  })
+
+  it('the highest expiry survives a copy and a file', async () => {
+    const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
+    await source.client.pipeline().set('k', 'v').call('PEXPIREAT', 'k', '9223372036854775807').exec()
+    const jobs = [await lab.copy(source.id, target.id), await lab.import(target.id, (await lab.export(source.id)).file, true)]
+    expect([jobs.map(({ state }) => state), (await target.client.ttl('k')) > 9e15]).toEqual([['complete', 'complete'], true])
+  })
+})
+
+describe.skipIf(isKindMissing('valkey-9', WHAT))('in a cluster', () => {
+  async function start(): Promise<TribCluster> {
+    const cluster = await TribCluster.start('valkey-9', { primaries: 3, replicas: 1, extra: ['--cluster-node-timeout', '60000'] })
+    onTestFinished(() => cluster.stop())
+    return cluster
+  }
+
+  it('a job notices a moved slot of which its own node has not heard', async () => {
+    const { nodes, ids } = await start()
+    const isOfSecond = await Promise.all(nodes.map(async (node) => (await node.text('info', 'replication')).includes(`master_port:${nodes[1]!.port}\r`)))
+    const deaf = nodes[isOfSecond.indexOf(true)]!
+    const id = await lab.connect(deaf.port)
+    await deaf.call('debug', 'drop-cluster-packet-filter', -2)
+    for (const node of [nodes[2]!, nodes[0]!]) await node.call('cluster', 'setslot', 3300, 'node', ids[2]!)
+    expect(verdictOf((await lab.export(id)).job)).toEqual(['incomplete', expect.stringContaining('Slots were moving')])
+  })
+
+  it('a rename into another slot keeps the key until a replica has the copy', async () => {
+    const { nodes } = await start()
+    const connectionId = await lab.connect(nodes[0]!.port)
+    const rename = (key: string, to: string) => lab.page.value('values.edit', { connectionId, key, edit: { kind: 'rename', to } })
+    await nodes[0]!.call('mset', '{b}1', 'v', '{b}2', 'v')
+    expect(await rename('{b}1', '{a}1')).toBe('done')
+    for (const node of nodes.slice(3)) await node.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
+    await nodes[2]!.call('client', 'kill', 'type', 'replica')
+    await until('the replica is gone', async () => (await nodes[2]!.text('info', 'replication')).includes('connected_slaves:0'))
+    expect([await rename('{b}2', '{a}2'), await nodes[0]!.call('keys', '*')]).toEqual(['both', ['{b}2']])
+  })
+})
