@@ -27,7 +27,6 @@ import { WriteOrder } from './single/write-order.ts'
 import { type ClusterAccess, SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
-const CHECK_DELAYS_EVERY_MS = 40
 
 export interface ProxyOptions extends ClusterAccess, RecorderOptions, MemoryLimits {
   readonly place: ListenPlace
@@ -50,7 +49,6 @@ export class ClusterProxy {
   readonly #closing: ClosingClients
   readonly #clients = new Set<ClientPort>()
   readonly #timer: NodeJS.Timeout
-  readonly #delayTimer: NodeJS.Timeout | undefined
   readonly #unlisten: (() => void) | undefined
   #listener: Listener | undefined
   #nodePorts: NodePorts | undefined
@@ -68,7 +66,6 @@ export class ClusterProxy {
     const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined, login.kind === 'own' && path.speaksTls)
     this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), writeOrder: new WriteOrder(this.#budget.writtenKeyBytes), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
-    if (options.mode === 'single') this.#delayTimer = setInterval(() => this.#checkDelays(), CHECK_DELAYS_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
     this.#unlisten = path.guard?.onTurnedOn(() => this.#dropClients())
     map.onFailover = (from, to) => this.recorder.outages.noteFailover(from, to, performance.now())
@@ -100,7 +97,6 @@ export class ClusterProxy {
   /** Closes all connections. The network path stays open: it belongs to the caller. */
   close(): void {
     clearInterval(this.#timer)
-    clearInterval(this.#delayTimer)
     this.#time.close()
     this.#unlisten?.()
     this.#listener?.close()
@@ -140,12 +136,6 @@ export class ClusterProxy {
     const { path, map } = this.#parts
     const editor = new ReplyEditor({ map, ports: this.#nodePorts!, port, host, isTls: this.#options.place.tls !== undefined, isClusterTls: path.speaksTls })
     return new RecordingSession(this.#parts, port, visitor, node === undefined ? map.entrances : [node], editor)
-  }
-
-  #checkDelays(): void {
-    let isAnyDelayed = false
-    for (const port of this.#clients) if (port.checkDelay()) isAnyDelayed = true
-    this.#parts.writeOrder.watch(isAnyDelayed)
   }
 
   #dropClients(): void {

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../engine/key-slot.ts'
+import { crc16, SLOT_COUNT } from '../engine/key-slot.ts'
 import { replyBytes, type RespValue } from '../engine/resp/reply-value.ts'
 import { formatAddress } from '../explorer/address.ts'
 import { parseClusterNodes } from '../explorer/cluster-nodes-text.ts'
@@ -35,6 +35,8 @@ export class SlotMap {
   commands = CommandTable.fromReply({ type: 'nil' })
   /** In the order of their addresses, which a reshard doesn't change. */
   primaries: readonly NodeAddress[] = []
+  /** Goes up whenever the list of primaries changes. It begins with their checksum, so that another run of the proxy with other primaries hardly has the same. */
+  primariesVersion = 0
   /** Goes up whenever a slot gets another owner. */
   version = 0
   /** Why no node gave the table at the last reading. A refusal, as of a password that has changed, goes before a node that is down. */
@@ -263,6 +265,8 @@ export class SlotMap {
     const primariesBefore = this.primaries
     this.#listed = listed
     this.primaries = [...new Set(this.#owners)].filter((node) => node !== undefined).sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
+    if (primariesBefore.length === 0) this.primariesVersion = crc16(this.primaries.map(formatAddress).join())
+    else if (this.primaries.length !== primariesBefore.length || this.primaries.some((node, at) => node !== primariesBefore[at])) this.primariesVersion++
     if (this.#home === undefined || !this.primaries.includes(this.#home)) this.#home = this.primaries[0]
     this.#tellFailovers(primariesBefore)
     for (const listener of [...this.#listeners]) listener(gone)

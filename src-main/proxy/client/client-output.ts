@@ -11,7 +11,6 @@ export interface Turn {
   /** undefined for a message. */
   readonly request: readonly Bytes[] | undefined
   readonly requestBytes: number
-  readonly arrivedAtMs: number
   reply: Bytes | undefined
 }
 
@@ -35,11 +34,6 @@ export class ClientOutput {
     return this.#turns.size
   }
 
-  /** When the first request that has no reply yet was read. */
-  get owedSinceMs(): number | undefined {
-    return this.#turns.first?.arrivedAtMs
-  }
-
   get owedRequests(): (readonly Bytes[])[] {
     return [...this.#turns].map(({ request }) => request).filter((request) => request !== undefined)
   }
@@ -53,8 +47,8 @@ export class ClientOutput {
     return this.requestBytes + this.#replyBytes + this.#gathered.length + this.unreadBytes
   }
 
-  nextTurn(request: readonly Bytes[] | undefined, arrivedAtMs: number): Turn {
-    const turn = { request, requestBytes: request === undefined ? 0 : sizeBytesOf(request), arrivedAtMs, reply: undefined }
+  nextTurn(request: readonly Bytes[] | undefined): Turn {
+    const turn = { request, requestBytes: request === undefined ? 0 : sizeBytesOf(request), reply: undefined }
     this.requestBytes += turn.requestBytes
     this.#turns.push(turn)
     return turn

@@ -49,8 +49,6 @@ export class ClientPort implements MemoryUser, ClosingClient {
   readonly presence: Presence
   /** A node has shown that this client needs no further login. */
   hasLogin = false
-  /** It has waited for a node, or has closed, and has not caught up since. */
-  isDelayed = false
   readonly #parts: PortParts
   readonly #reader: DirectInput
   readonly #input = new ClientInput()
@@ -104,16 +102,6 @@ export class ClientPort implements MemoryUser, ClosingClient {
     return this.#input.arrivedAtMs
   }
 
-  /** Renews `isDelayed`. A server, too, runs what follows a blocked command only when that has ended. */
-  checkDelay(): boolean {
-    const { presence } = this
-    if (this.isClosed || !this.#isBusy) return (this.isDelayed = false)
-    const isBehind = performance.now() - (this.#output.owedSinceMs ?? this.arrivedAtMs) > STALL_MS
-    const isBlocked = this.#session!.isBlocked
-    const staysDelayed = this.isDelayed && isBehind && (this.hasBacklog || !isBlocked)
-    return (this.isDelayed = staysDelayed || presence.isRetrying || (!isBlocked && (presence.isWaiting || presence.hasSentAll)))
-  }
-
   get isClosed(): boolean {
     return this.#state === 'closed'
   }
@@ -141,7 +129,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
 
   /** For the request that is being offered, or else for a message. */
   nextTurn(): Turn {
-    return this.#output.nextTurn(this.#isOffering ? this.#input.waiting : undefined, this.arrivedAtMs)
+    return this.#output.nextTurn(this.#isOffering ? this.#input.waiting : undefined)
   }
 
   answer(turn: Turn, reply: Bytes): void {

@@ -35,7 +35,7 @@ export function sizeBytesOf(args: readonly Bytes[]): number {
 export class MemoryBudget {
   /** The part of the total that is set aside for scripts, in bytes of their text. */
   readonly scriptBytes: number
-  /** And for the keys that are written while a client waits. */
+  /** And for the times at which keys were written. */
   readonly writtenKeyBytes: number
   readonly #totalMb: number
   readonly #clientMb: number

@@ -57,11 +57,6 @@ export class Presence {
     return this.#time.nowMs - this.#progressAtMs > GIVEN_UP_MS && !this.#events.isReadingSlowly()
   }
 
-  /** Whether a reply takes longer than that of a healthy node. */
-  get isWaiting(): boolean {
-    return this.isRetrying || this.#time.nowMs - this.#progressAtMs >= LAST_REQUEST_MS
-  }
-
   /** Whether it has let time pass since its last request. */
   get hasWaited(): boolean {
     return this.#time.nowMs - this.#inputAtMs >= LAST_REQUEST_MS && !this.#events.isReadingSlowly()

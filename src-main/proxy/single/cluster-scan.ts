@@ -1,6 +1,4 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { crc16 } from '../../engine/key-slot.ts'
-import { formatAddress } from '../../explorer/address.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, bulkReply, bytesOf, isError } from '../replies.ts'
@@ -25,7 +23,7 @@ export async function scanCluster(command: CommandFacts, courier: Courier): Prom
   for (;;) {
     while (map.isDoubtful) if (!(await courier.mayRetry(startedAtMs))) return PRIMARIES_UNKNOWN
     const { primaries } = map
-    const mark = BigInt(crc16(primaries.map(formatAddress).join())) % MARKS
+    const mark = BigInt(map.primariesVersion) % MARKS
     const isValid = (cursor / PLACES) % MARKS === mark && cursor % PLACES < primaries.length
     const [place, own] = isValid ? [cursor % PLACES, cursor / PLACES / MARKS] : [0n, 0n]
     const errand = await courier.errand({ ...command, args: command.args.with(1, String(own)) }, primaries[Number(place)]).attempt()

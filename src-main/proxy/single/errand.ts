@@ -10,7 +10,8 @@ import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink, type Waiter }
 import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, messageOf } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
-import { OVERTAKEN_BY_OTHER, Write } from './write-order.ts'
+import { Write } from './write.ts'
+import { OVERTAKEN_BY_OTHER } from './write-order.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
 export const PATIENCE_MS = 30_000

@@ -1,48 +1,66 @@
 import type { Bytes } from '../../engine/bytes.ts'
 
-const KEY_BYTES = 80
-const KEPT_SHARE = 0.75
+const WAYS = 16
+/** A fingerprint and a time for each way, and one more time. */
+const BUCKET_BYTES = WAYS * 12 + 8
 
-/** When the last write to each key had reached the proxy. For a key, `undefined` stands for all of them. */
+/**
+ * When the last write to each key had reached the proxy, in a hash table of fixed size. A full bucket forgets the write that arrived first,
+ * and then counts all its keys as written at that time. So an answer may be too late, but never too early.
+ */
 export class LaterWrites {
-  /** The least recently written first. */
-  readonly #arrivals = new Map<Bytes, number>()
-  readonly #mostBytes: number
-  #heldBytes = 0
-  /** Every key counts as written by then: all were flushed, or there were too many to keep. */
-  #allAtMs = -Infinity
-  #anyAtMs = -Infinity
+  /** Of the last write to any key. */
+  anyAtMs = 0
+  readonly #bucketCount: number
+  readonly #fingerprints: Uint32Array
+  readonly #arrivalsMs: Float64Array
+  readonly #forgottenMs: Float64Array
+  #allAtMs = 0
+  /** Of the key that was looked up last. */
+  #fingerprint = 0
 
-  constructor(mostBytes: number) {
-    this.#mostBytes = mostBytes
+  constructor(sizeBytes: number) {
+    this.#bucketCount = Math.max(1, Math.floor(sizeBytes / BUCKET_BYTES))
+    this.#fingerprints = new Uint32Array(this.#bucketCount * WAYS)
+    this.#arrivalsMs = new Float64Array(this.#bucketCount * WAYS)
+    this.#forgottenMs = new Float64Array(this.#bucketCount)
   }
 
-  note(key: Bytes | undefined, arrivedAtMs: number): void {
-    this.#anyAtMs = Math.max(arrivedAtMs, this.#anyAtMs)
-    if (key === undefined) return void (this.#allAtMs = Math.max(arrivedAtMs, this.#allAtMs))
-    const knownMs = this.#arrivals.get(key)
-    if (!this.#arrivals.delete(key)) this.#heldBytes += key.length + KEY_BYTES
-    this.#arrivals.set(key, Math.max(arrivedAtMs, knownMs ?? -Infinity))
-    if (this.#heldBytes > this.#mostBytes) this.#forgetOldest()
-  }
-
-  /** @param key undefined for the last write to any key */
-  lastArrivalMs(key: Bytes | undefined): number {
-    return key === undefined ? this.#anyAtMs : Math.max(this.#arrivals.get(key) ?? -Infinity, this.#allAtMs)
-  }
-
-  clear(): void {
-    this.#arrivals.clear()
-    this.#heldBytes = 0
-    this.#allAtMs = this.#anyAtMs = -Infinity
-  }
-
-  #forgetOldest(): void {
-    for (const [key, arrivedAtMs] of this.#arrivals) {
-      if (this.#heldBytes <= this.#mostBytes * KEPT_SHARE) return
-      this.#arrivals.delete(key)
-      this.#heldBytes -= key.length + KEY_BYTES
-      this.#allAtMs = Math.max(arrivedAtMs, this.#allAtMs)
+  note(key: Bytes, arrivedAtMs: number): void {
+    this.anyAtMs = Math.max(arrivedAtMs, this.anyAtMs)
+    const bucket = this.#bucketOf(key)
+    let oldest = bucket * WAYS
+    for (let at = oldest; at < (bucket + 1) * WAYS; at++) {
+      if (this.#fingerprints[at] === this.#fingerprint) return void (this.#arrivalsMs[at] = Math.max(arrivedAtMs, this.#arrivalsMs[at]!))
+      if (this.#arrivalsMs[at]! < this.#arrivalsMs[oldest]!) oldest = at
     }
+    this.#forgottenMs[bucket] = Math.max(this.#forgottenMs[bucket]!, Math.min(arrivedAtMs, this.#arrivalsMs[oldest]!))
+    if (arrivedAtMs < this.#arrivalsMs[oldest]!) return
+    this.#fingerprints[oldest] = this.#fingerprint
+    this.#arrivalsMs[oldest] = arrivedAtMs
+  }
+
+  noteAll(arrivedAtMs: number): void {
+    this.anyAtMs = Math.max(arrivedAtMs, this.anyAtMs)
+    this.#allAtMs = Math.max(arrivedAtMs, this.#allAtMs)
+  }
+
+  lastArrivalMs(key: Bytes): number {
+    const bucket = this.#bucketOf(key)
+    const way = this.#fingerprints.subarray(bucket * WAYS, (bucket + 1) * WAYS).indexOf(this.#fingerprint)
+    return Math.max(this.#allAtMs, this.#forgottenMs[bucket]!, way === -1 ? 0 : this.#arrivalsMs[bucket * WAYS + way]!)
+  }
+
+  /** Two hashes in the manner of FNV-1a, with different multipliers. The second is the fingerprint. */
+  #bucketOf(key: Bytes): number {
+    let first = 0x811c9dc5
+    let second = key.length
+    for (let at = 0; at < key.length; at++) {
+      first = Math.imul(first ^ key.charCodeAt(at), 0x01000193)
+      second = Math.imul(second ^ key.charCodeAt(at), 0x5bd1e995)
+      second ^= second >>> 15
+    }
+    this.#fingerprint = second >>> 0
+    return ((first ^ (first >>> 16)) >>> 0) % this.#bucketCount
   }
 }

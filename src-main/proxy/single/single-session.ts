@@ -133,7 +133,7 @@ export class SingleSession implements Session {
   #run(command: CommandFacts): Promise<Bytes> | Bytes {
     const { name, args } = command
     if (name === 'quit') return this.#quit()
-    if (name === 'reset') return this.#reset()
+    if (name === 'reset') return this.#reset(command)
     const subscribing = SUBSCRIBING.exec(name)
     if (this.#isOnlyListening && subscribing === null) return this.#runWhileListening(command)
     const transactional = this.#runTransactional(command)
@@ -206,7 +206,10 @@ export class SingleSession implements Session {
     return OK
   }
 
-  async #reset(): Promise<Bytes> {
+  async #reset(command: CommandFacts): Promise<Bytes> {
+    // Redis 6.2 lets an ACL forbid it.
+    const reply = this.#port.hasLogin ? await this.#courier.probe(command.args) : ''
+    if (reply.startsWith('-NOPERM')) return this.#refuse(command, reply)
     if (this.#transaction.isOpen) this.#transaction.discard()
     this.#transaction.unwatch()
     this.#subscriptions.close()

@@ -34,7 +34,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
-    const cases = [['a', false, 'SET a old'], ['a', true, 'MULTI', 'SET a old', 'EXEC'], ['c', true, 'DEL a c'], ['c', true, 'MSET a x c old'], ['c', true, 'GET a', 'APPEND c old'], ['c', true, 'GET a', ['EVAL', 'redis.call("DEL", KEYS[1])', '1', 'c']], ['a', false, 'FLUSHALL']] as const
+    const cases = [['a', false, 'SET a old'], ['a', true, 'MULTI', 'SET a old', 'EXEC'], ['c', true, 'DEL a c'], ['c', true, 'MSET a x c old'], ['c', true, 'GET a', 'APPEND c old'], ['c', true, 'XREAD STREAMS a{a} 0', 'SET c old'], ['c', true, 'GET a', 'SORT {c}none STORE c'], ['c', true, 'GET a', ['EVAL', 'redis.call("DEL", KEYS[1])', '1', 'c']], ['a', false, 'FLUSHALL']] as const
     for (const [key, hasLinks, ...lines] of [...cases, ...cases]) {
       const [first, second] = [connect(), connect()]
       await Promise.all([first.say(...(hasLinks ? ['GET a', 'GET b', 'GET c'] : ['GET b'])), second.say('GET a', 'GET b', 'GET c')])
@@ -47,6 +47,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
       await first.read(lines.length)
       expect([lines, await second.read(1), await second.ask(`GET ${key}`)]).toEqual([lines, ['+OK'], '$3\r\nnew'])
     }
+  })
+
+  it('lets the end of a long pipeline undo no later write, although no node is slow', async () => {
+    const { connect } = await start(0)
+    const [loader, writer] = [connect(), connect()]
+    const count = 20_000
+    loader.write(...Array.from({ length: count }, (_, at) => `SET ${'ab'[at % 2]} v`), 'SET c old')
+    await until('it is under way', () => loader.replies.length > 100)
+    await delay(200)
+    expect(await writer.ask('SET c new')).toBe('+OK')
+    expect([new Set((await loader.read(count + 1)).slice(0, count)), await writer.ask('GET c')]).toEqual([new Set(['+OK']), '$3\r\nnew'])
   })
 
   it('ends a FLUSHALL that waits for a shard once others have written', async () => {
@@ -70,10 +81,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     expect([await reader.ask('SET c x'), (await sent).at(-1), await nodes[1]!.call('get', 'c')]).toEqual([expect.stringMatching(/^-NOPERM/), '+OK', 'loaded'])
   })
 
-  it('refuses nothing of a long pipeline because another client waits', async () => {
+  it('refuses nothing of a long pipeline because other clients wait or write', async () => {
     const { connect } = await start(0)
     connect().write('BLPOP jobs 0', 'PING')
-    const loader = connect()
+    const [loader, other] = [connect(), connect()]
+    const writing = setInterval(() => other.write(`SET {b}${Math.random()} v`), 5)
+    onTestFinished(() => clearInterval(writing))
     const replies = new Set<string>()
     for (let batch = 0; batch < 4; batch++) {
       for (const reply of await loader.say(...Array.from({ length: 50_000 }, (_, at) => `SET {a}:session:0123456789abcdef:${batch}:${at} v`))) replies.add(reply)
