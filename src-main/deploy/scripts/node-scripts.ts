@@ -60,7 +60,11 @@ take_over() {
   within 10 is_replica "$self"
 }
 
+# A replica of Redis doesn't know which slots are being moved. As a primary it would not send clients on to the keys that have left.
+knows_open_slots() { [ "$(open_slots "$self")" = "$(open_slots "$1")" ]; }
+
 fail_over_to() {
+  knows_open_slots "$1" || return 1
   [ "$(ask "$1" cluster failover)" = OK ] || return 1
   within 6 is_replica "$self" || take_over "$1" || return 1
   # Writes that wait get their redirect now. Redis 6.2 would keep them waiting until the pause ends.
@@ -84,7 +88,7 @@ fail_back() {
 
 sh "$HERE/wait-ready.sh"
 for first in ${primaries.map((address) => `"${address}"`).join(' ')}; do
-  within 30 fail_back "$first" || fail "$first has not become a primary again. One machine may have most of the primaries."
+  within 30 fail_back "$first" || fail "$first has not become a primary again. One machine may have most of the primaries. No failover is done while a slot is being moved."
 done
 sh "$HERE/wait-ready.sh"
 `)
@@ -103,6 +107,7 @@ check_node "$self"
 ! ask "$self" ping | grep -q 'Connection refused' || exit 0
 
 is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
+saves_keys() { ask "$self" config get appendonly | grep -qx yes || ask "$self" config get save | grep -q '^[0-9]'; }
 has_written_aof() { ! is_rewriting_aof "$self"; }
 
 ${FAIL_OVER}
@@ -110,8 +115,9 @@ ${FAIL_OVER}
 hand_over() {
   view=$(ask "$self" cluster nodes)
   own=$(echo "$view" | grep myself) || return 1
-  [ -n "$(echo "$own" | awk 'NF > 8')" ] || return 0
+  [ -n "$(echo "$own" | awk '$9 ~ /^[0-9]/')" ] || return 0
   known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
+  [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing, so it would lose all its keys."
   [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
   replica=$(echo "$known" | while read -r id node; do
     if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && ! is_stopping "$node"; then echo "$node"; break; fi
@@ -119,7 +125,8 @@ hand_over() {
   [ -n "$replica" ] && fail_over_to "$replica"
 }
 
-must_hand_over() { within ${replicaSeconds} hand_over || fail "No replica that is in sync has taken over from $self."; }
+why_open() { [ -z "$(open_slots "$self")" ] || echo " A slot is being moved there. Let that end, or run: slotscope trib fix"; }
+must_hand_over() { within ${replicaSeconds} hand_over || fail "No replica that is in sync has taken over from $self.$(why_open)"; }
 
 must_hand_over
 # The setting tells a primary that stops at the same time not to choose this node. It is taken back if the script does not finish.

@@ -50,10 +50,12 @@ must() {
 # field NODE NAME COMMAND...
 field() (node=$1; name=$2; shift 2; ask "$node" "$@" | sed -n "s/^$name://p")
 has() { printf '%s\\n' "$1" | grep -qx "$2"; }
-is_live() { ask "$1" ping | grep -Eq '^(PONG|LOADING|BUSY|MASTERDOWN|ERR max)'; }
+# An error reply is an answer too. A server whose disk is full says MISCONF, and may have writes only in memory.
+is_live() { ask "$1" ping | grep -Eq '^(PONG|[A-Z]{3,} )'; }
 is_replica() { ask "$1" cluster nodes | grep -q myself,slave; }
 primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
-serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }'; }
+serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && $9 ~ /^[0-9]/ { found = 1 } END { exit !found }'; }
+open_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { for (at = 9; at <= NF; at++) if ($at !~ /^[0-9]/) print $at }' | sort; }
 
 # The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
 # A primary with neither slots nor replicas has not joined its shard yet.
@@ -65,7 +67,7 @@ is_in_sync() (
 
 is_rewriting_aof() { ask "$1" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
 # After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
-is_ready() { is_in_sync "$1" && ! { is_replica "$1" && is_rewriting_aof "$1"; }; }
+is_ready() { is_in_sync "$1" && ! { is_replica "$1" && is_rewriting_aof "$1"; } && ! ask "$1" info persistence | grep -qx aof_last_write_status:err; }
 
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }

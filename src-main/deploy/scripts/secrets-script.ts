@@ -21,7 +21,7 @@ export function secretsScripts(deployment: Deployment, names: readonly string[],
 umask 077
 mkdir -p secrets
 chmod 700 secrets
-${parts.join('')}echo "The secrets are in $PWD/secrets. Keep them out of version control."
+${parts.join('')}echo "The secrets are in $PWD/secrets. Keep them out of version control$([ ! -e ca.key ] || echo ', and ca.key too')."
 `)]
 }
 

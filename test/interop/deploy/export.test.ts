@@ -111,6 +111,27 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
     expect([await primary.call('ping'), await isReady(primary)]).toEqual(['PONG', false])
   })
 
+  it('does not fail over with an open slot, and calls a node whose disk is full live but not ready', async () => {
+    const port = await freePortRow(6)
+    const folder = await exported('redis-conf', '--first-port', String(port), '--no-password')
+    const script = (name: string, ...args: string[]) => run('sh', ['-c', `trap '' XFSZ; sh "$0/${name}" "$@"`, folder, ...args], { timeoutMs: 100_000 })
+    const ask = async (at: number, ...args: string[]): Promise<string> => (await run('redis-cli', ['-p', String(port + at), ...args])).stdout.trim()
+    const holds = async (check: string, at: number): Promise<boolean> => (await run('sh', ['-c', `HERE=$0; . "$(find "$0" -name common.sh)"; ${check} 127.0.0.1:${port + at}`, folder])).code === 0
+    onTestFinished(async () => void (await script('stop.sh')))
+    expect([(await script('start.sh')).code, (await script('create-cluster.sh')).code]).toEqual([0, 0])
+
+    await ask(0, 'cluster', 'setslot', '3300', 'migrating', await ask(1, 'cluster', 'myid'))
+    expect(await script('restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('A slot is being moved there') })
+    expect(await ask(0, 'cluster', 'nodes')).toMatch(/myself,master.*\[3300->-/)
+
+    const pid = /process_id:(\d+)/.exec(await ask(1, 'info', 'server'))![1]!
+    expect([await holds('is_ready', 1), (await run('prlimit', ['--pid', pid, '--fsize=0:'])).code]).toEqual([true, 0])
+    onTestFinished(async () => void (await run('prlimit', ['--pid', pid, '--fsize=unlimited:'])))
+    await ask(1, 'set', 'c', '1')
+    await until('it can’t save', async () => (await ask(1, 'ping')).startsWith('MISCONF'))
+    expect([await holds('is_live', 1), await holds('is_ready', 1)]).toEqual([true, false])
+  })
+
   it('can be made from a saved plan, and from numbers', async () => {
     const plan = join(parent, 'plan.json')
     await cluster.trib('create', '--yes', '--dry-run', '--plan-out', plan, ...[6, 7, 8].map((index) => cluster.address(index)))
