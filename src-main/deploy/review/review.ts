@@ -89,7 +89,7 @@ function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly D
   followUnits(docker, chosen)
   followScripts(docker, chosen.filter((file) => isScript(file) && startsServers(file) && (!isCopied(file) || /docker[ \t]+run/.test(file.text))))
   const dockerfile = deployment.servers.length === 0 ? dockerfiles.toSorted((a, b) => a.path.length - b.path.length)[0] : undefined
-  if (dockerfile !== undefined) docker.start({ ...newService(shownPath(dockerfile.path), { build: { context: '.', dockerfile: dockerfile.path } }, posix.dirname(dockerfile.path)), hasOtherVariables: true })
+  if (dockerfile !== undefined) docker.start({ ...newService(shownPath(dockerfile.path), { build: { context: '.', dockerfile: dockerfile.path } }, posix.dirname(dockerfile.path)), hasOtherVariables: true, hasOtherMounts: true })
   else if (deployment.servers.length === 0) followConfFiles(docker, confFilesIn(deployment, chosen))
   if (deployment.servers.some(isClustered) || chosen.length === 1) followScripts(docker, chosen.filter((file) => creators.includes(file)))
   return dockerfile === undefined ? 'redis-conf' : 'dockerfile'

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { MANIFEST, REFUSED_EDITS } from './manifest-cases.ts'
 import { edited, found, reviewOf } from './reviewing.ts'
 
 const PODS = 'cache-0,cache-1,cache-2'
@@ -115,7 +116,7 @@ it('takes a script without #! that a shell starts', () => {
 
 it.each<[string, string, string[]]>([
   ['', '', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
-  ['--appendonly yes', '--appendonly yes', ['same-data-file main,copy-1,copy-2 keys/appendonly.aof']],
+  ['--appendonly yes', '--appendonly yes', ['same-data-file main,copy-1,copy-2 keys/appendonlydir/appendonly.aof']],
   ['', '--appendonly yes --appendfilename $HOSTNAME.aof', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
   ['--appendonly yes', '--save ""', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
   ['', '--dbfilename $HOSTNAME.rdb', []],
@@ -127,6 +128,19 @@ it.each<[string, string, string[]]>([
 })
 
 it('finds volumes that are one folder', () => {
-  const withVolumes = (...paths: string[]): string[] => found({ ...good, 'volumes.yaml': paths.map((path, at) => `apiVersion: v1\nkind: PersistentVolume\nmetadata: { name: pv${at} }\nspec: { nfs: { server: nas, path: ${path} } }`).join('\n---\n') })
+  const withVolumes = (...paths: string[]): string[] => found({ ...good, 'volumes.yaml': paths.map((path, at) => `apiVersion: v1\nkind: PersistentVolume\nmetadata: { name: pv${at} }\nspec: { accessModes: [ReadWriteMany], capacity: { storage: 1Gi }, nfs: { server: nas, path: ${path} } }`).join('\n---\n') })
   expect([withVolumes('/a', '/b', '/c'), withVolumes('/a', '/b', '/a')]).toEqual([[], ['same-volume-folder pv0,pv2 nas:/a']])
 })
+
+it('takes a manifest that the API server takes', () => expect(found({ 'all.yaml': MANIFEST })).toEqual(['standalone cache-0']))
+
+it.each(REFUSED_EDITS)('refuses a manifest in which %j becomes %j', (from, to, field) => {
+  expect(reviewOf(edited({ 'all.yaml': MANIFEST }, 'all.yaml', from, to)).findings).toContainEqual(expect.objectContaining({ code: 'refused-manifest', detail: field }))
+})
+
+it.each([
+  ['"7.4"', '$VERSION', 'unknown-value cache metadata.labels.version: "$VERSION"'],
+  ['clusterIP: None', 'clusterIP: 10.0.0.9', 'unread-part nodes spec.clusterIP: 10.0.0.9'],
+  ['data: { PORT', 'date: { PORT', 'unread-part conf date'],
+  ['annotations:', 'anotations:', 'unread-part cache metadata.anotations'],
+])('does not judge a manifest in which %j becomes %j', (from, to, finding) => expect(found(edited({ 'all.yaml': MANIFEST }, 'all.yaml', from, to))).toContain(finding))

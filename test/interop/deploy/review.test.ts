@@ -2,13 +2,16 @@ import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { linesOf, reviewOf } from '../../deploy/review/reviewing.ts'
+import { MANIFEST, REFUSED_EDITS } from '../../deploy/review/manifest-cases.ts'
+import { found, linesOf, reviewOf } from '../../deploy/review/reviewing.ts'
+import { ACL_FILES, LOGINS, pairOf, withUsers } from '../../deploy/review/server-cases.ts'
 import { SCRIPTS } from '../../deploy/review/shell-scripts.ts'
 import { freePortRow } from '../../support/free-ports.ts'
 import { isMissing, run, slotscope, start } from '../../support/program.ts'
 import { SAVED_FORMS } from '../../support/saved-forms.ts'
-import { ALL_REAL_KINDS, cliProgram, isKindMissing, isValkey, KIND_NAMES, serverProgram } from '../../support/server-kinds.ts'
+import { ALL_REAL_KINDS, cliProgram, isKindMissing, isValkey, KIND_NAMES, type RealKind, serverProgram } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
+import { ControlPlane, isKubernetesMissing } from './control-plane.ts'
 
 const INPUTS = join(import.meta.dirname, '../../deploy/review/inputs')
 const parent = mkdtempSync(join(tmpdir(), 'slotscope-review-'))
@@ -91,14 +94,19 @@ const LINES = [
   'maxmemory-policy allkeys-lrm', 'repl-diskless-load flushdb', 'repl-diskless-load flush-before-load', 'cluster-announce-ip node_1', 'user app on nopass +get', 'user app on nopas',
 ]
 
+function imageOf(kind: RealKind): string {
+  return `${isValkey(kind) ? 'valkey/valkey' : 'redis'}:${KIND_NAMES[kind].split(' ')[1]}`
+}
+
 describe.each(ALL_REAL_KINDS)('the settings of %s', (kind) => {
-  const image = `${isValkey(kind) ? 'valkey/valkey' : 'redis'}:${KIND_NAMES[kind].split(' ')[1]}`
+  const image = imageOf(kind)
   const refusedIn = (conf: string): string[] => linesOf(reviewOf({ 'compose.yaml': `services: { a: { image: "${image}", command: /r.conf, volumes: ["./r.conf:/r.conf"] } }`, 'r.conf': conf })).filter((line) => /^(refused-setting|file-encoding)/.test(line))
 
   /** Starts the server on loopback. @returns what `ask` gives while it runs; undefined if it refuses the line */
-  async function withServer<T>(line: string, ask: (port: number) => Promise<T>): Promise<T | undefined> {
+  async function withServer<T>(line: string, ask: (port: number) => Promise<T>, acl = ''): Promise<T | undefined> {
     const [folder, port] = [newFolder(), await freePortRow(1)]
     writeFileSync(join(folder, 'r.conf'), `${line}\n${line.startsWith('bind') ? '' : 'bind 127.0.0.1'}\nport ${port}\nsave ""\n`)
+    writeFileSync(join(folder, 'users.acl'), acl)
     const server = start(serverProgram(kind), ['r.conf'], { cwd: folder })
     const isReady = (): boolean => /ready to accept/i.test(server.output())
     try {
@@ -120,4 +128,45 @@ describe.each(ALL_REAL_KINDS)('the settings of %s', (kind) => {
     for (const line of LINES) if ((await withServer(line, () => Promise.resolve(true))) === undefined) refused.push(line)
     expect(LINES.filter((line) => refusedIn(line).length > 0)).toEqual(refused)
   })
+
+  it.skipIf(isKindMissing(kind, 'its ACL files in a review'))('refuse the ACL files that it refuses', { timeout: 60_000 }, async () => {
+    for (const acl of ACL_FILES) {
+      const starts = (await withServer('aclfile users.acl', () => Promise.resolve(true), acl)) === true
+      expect(!/refused-setting|file-encoding/.test(found(withUsers('aclfile users.acl', acl, image)).join()), acl).toBe(starts)
+    }
+  })
+
+  it.skipIf(isKindMissing(kind, 'its logins in a review'))('give the user default the password that is expected', { timeout: 60_000 }, async () => {
+    for (const [conf, acl, password] of LOGINS) {
+      const replies = await withServer(`requirepass pw\n${conf}`, async (port) => (await run(cliProgram(kind), ['-p', String(port)], { input: 'ping\nauth pw\nauth other\n' })).stdout.split(/\n+/), acl)
+      expect(['', 'pw', 'other'].filter((_, at) => /^(PONG|OK)$/.test(replies![at]!)), conf + acl).toEqual(password === undefined ? [] : [password])
+    }
+  })
+
+  it.skipIf(isKindMissing(kind, 'its snapshots in a review'))('tell which replicas of the other product cannot load its snapshot', { timeout: 120_000 }, async () => {
+    for (const other of ALL_REAL_KINDS.filter((each) => isValkey(each) !== isValkey(kind) && !isKindMissing(each, 'its snapshots in a review'))) {
+      const log = join(newFolder(), 'replica.log')
+      const outcome = (): string | undefined => /Finished with success|Can't handle RDB|Wrong signature/.exec(existsSync(log) ? readFileSync(log, 'utf8') : '')?.[0]
+      await withServer('repl-diskless-sync-delay 0', async (port) => {
+        const replica = start(serverProgram(other), ['--port', String(await freePortRow(1)), '--bind', '127.0.0.1', '--replicaof', '127.0.0.1', String(port), '--logfile', log], { cwd: newFolder() })
+        await until('the replica has tried the snapshot', () => outcome() !== undefined).finally(() => replica.stop('SIGKILL'))
+      })
+      expect(found(pairOf(image, imageOf(other))).join(), other).toMatch(outcome() === 'Finished with success' ? /^mixed-servers/ : /^foreign-snapshot/)
+    }
+  })
+})
+
+it.skipIf(isKubernetesMissing('the manifests of a review'))('the API server refuses the manifests that the review refuses', { timeout: 300_000 }, async () => {
+  const [plane, folder] = [new ControlPlane(), newFolder()]
+  const apply = (text: string): ReturnType<ControlPlane['shell']> => {
+    writeFileSync(join(folder, 'all.yaml'), text)
+    return plane.shell('default', folder, 'kubectl apply --dry-run=server -f all.yaml')
+  }
+  try {
+    await plane.start()
+    expect(await apply(MANIFEST)).toMatchObject({ code: 0 })
+    for (const [from, to] of REFUSED_EDITS) expect.soft((await apply(MANIFEST.replace(from, to))).code, to).toBe(1)
+  } finally {
+    await plane.stop()
+  }
 })

@@ -3,10 +3,11 @@ import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
 import { type Creation, type Deployment, isClustered, isStandIn, portsOf, type Server, valueOf } from '../deployment.ts'
 import type { Review, ReviewCode } from '../review-data.ts'
-import { isBefore, isOlder } from '../settings/versions.ts'
+import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, reach, serverAt, sharesNetwork, splitAddress } from './reach.ts'
+import { checkVersions } from './snapshots.ts'
 
 /** Looks for what keeps the nodes of a cluster from meeting, or clients from following its redirects. @returns the cluster that would form */
 export function checkCluster(deployment: Deployment): Review['shape'] {
@@ -31,7 +32,7 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
     if (node.directives.has('masterauth') || (shape?.replicas !== 0 && !mayAllBePrimaries)) checkReplicaLogin(deployment, node, nodes)
     else if (mayAllBePrimaries && accepts(node, NO_LOGIN) !== true) findings.add('no-masterauth-yet', [node.name])
   }
-  for (const node of shape?.replicas === 0 ? [] : nodes) if (nodes.some((other) => isOlder(node.version, other.version))) findings.add('older-replica', [node.name])
+  for (const node of shape?.replicas === 0 ? [] : nodes) checkVersions(deployment, node, nodes)
   return shape
 }
 

@@ -2,11 +2,12 @@ import { isIP } from 'node:net'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { type Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
 import type { ReviewedNode } from '../review-data.ts'
-import { isBefore, isOlder } from '../settings/versions.ts'
+import { isBefore } from '../settings/versions.ts'
 import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, machineOf, serverAt } from './reach.ts'
+import { checkSnapshot, checkVersions } from './snapshots.ts'
 
 const NOT_REPLICATED = / (acl|bgrewriteaof|bgsave|client|config|debug|keys|module|monitor|save|shutdown)$/
 
@@ -58,7 +59,7 @@ function checkReplica(deployment: Deployment, replica: Server): Server | undefin
   if (primary === replica && !isOwnMachine(host) && !isAddressOf(replica.place, host) && machineOf(replica) !== host) return void deployment.findings.add('elsewhere', [replica.name], address)
   if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
   if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
-  if (isOlder(replica.version, primary?.version)) deployment.findings.add('older-replica', [replica.name])
+  if (primary !== undefined) checkSnapshot(deployment, replica, primary)
   if (primary?.isWhole === true && replica.isWhole) for (const name of mismatchesOf(primary, replica)) deployment.findings.add('unread-part', [replica.name], name)
   return primary
 }
@@ -119,6 +120,8 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     if (primary === undefined || primaryOf.has(primary) || isClustered(primary)) continue
     if (primary.directives.has('rename-command config')) findings.add('unread-part', [primary.name], 'rename-command CONFIG')
     if (replicas.every((replica) => valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
+    // After a failover each of them may have to copy any other.
+    for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
     for (const replica of replicas) {
       checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
       if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')

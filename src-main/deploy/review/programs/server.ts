@@ -4,6 +4,7 @@ import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, type StoredPath,
 import type { FileTree } from '../file-tree.ts'
 import type { Machine } from '../machine.ts'
 import { readSettings, reportAbsent, type Settings } from '../settings/read-settings.ts'
+import { isBefore, type ServerVersion } from '../settings/versions.ts'
 import type { Call, Status } from '../shell/call.ts'
 import { printUnknown } from '../shell/text-tools.ts'
 import { isUnknown, NotFollowed } from '../unknown.ts'
@@ -28,10 +29,10 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   const server: Server = {
     ...settings, place, version: image?.version, startedBy: isStarted ? name : undefined, isInContainer: image !== undefined, isCertain: call.isCertain,
     name: image === undefined && configFile !== undefined ? (files.read(configFile)?.origin ?? name) : name,
-    stateFile: storedPath(files, statePath), dataFile: storedPath(files, isFolderKnown ? dataPath(settings, folder) : undefined), snapshotFile: storedPath(files, isFolderKnown ? snapshotPath(settings, folder) : undefined),
+    stateFile: storedPath(files, statePath), dataFile: storedPath(files, isFolderKnown ? dataPath(settings, folder, image?.version) : undefined), snapshotFile: storedPath(files, isFolderKnown ? snapshotPath(settings, folder) : undefined),
   }
   if (settings.isSentinel && (configFile === undefined || files.locate(configFile).mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
-  const unwritable = settings.isSentinel ? undefined : [statePath, dataPath(settings, folder)].find((path) => path !== undefined && files.locate(path).mount?.isReadOnly === true)
+  const unwritable = settings.isSentinel ? undefined : [statePath, dataPath(settings, folder, image?.version)].find((path) => path !== undefined && files.locate(path).mount?.isReadOnly === true)
   if (unwritable !== undefined) findings.add('read-only-data', [name], unwritable)
   if (image?.family === 'official') checkPaths(machine, server, folder)
   machine.isInvolved = true
@@ -40,9 +41,9 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   return true
 }
 
-function dataPath(settings: Settings, folder: string): string | undefined {
+function dataPath(settings: Settings, folder: string, version: ServerVersion | undefined): string | undefined {
   if (settings.isSentinel || !settings.isWhole) return undefined
-  if (isOn(settings, 'appendonly')) return posix.resolve(folder, valueOf(settings, 'appenddirname') ?? '', valueOf(settings, 'appendfilename') ?? 'appendonly.aof')
+  if (isOn(settings, 'appendonly')) return posix.resolve(folder, valueOf(settings, 'appenddirname') ?? (isBefore(version, 700) ? '' : 'appendonlydir'), valueOf(settings, 'appendfilename') ?? 'appendonly.aof')
   return settings.directives.get('save')?.[0] === '' ? undefined : snapshotPath(settings, folder)
 }
 

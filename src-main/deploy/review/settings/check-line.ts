@@ -5,6 +5,14 @@ import { bytesFromText } from '../../../engine/text.ts'
 import { isUnknown } from '../unknown.ts'
 import { isBefore, lacksSetting, NEWEST, refusalOfSkipped, type ServerVersion, takesNewerValue, versionText } from './versions.ts'
 
+export interface Line {
+  readonly words: readonly string[]
+  /** The file or service, and the line in it. */
+  readonly source: string
+  readonly where: string
+  readonly isCertain: boolean
+}
+
 export interface LineReader {
   readonly version: ServerVersion | undefined
   /** Whether its image brings modules. */

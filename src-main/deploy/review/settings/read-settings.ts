@@ -3,11 +3,12 @@ import { asciiLower, asciiTrim } from '../../../engine/ascii.ts'
 import { currentSentinelOption, readCommandLine, refusedSentinelLine } from '../../../engine/check-config.ts'
 import { splitInlineArguments } from '../../../engine/resp/inline.ts'
 import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
-import type { FileTree, StoredFile } from '../file-tree.ts'
+import type { FileTree } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { OpenedFiles, shownPath } from '../opened-files.ts'
 import { isUnknown, PERHAPS, unknown } from '../unknown.ts'
-import { type LineReader, NOT_KNOWN, refusalOf } from './check-line.ts'
+import { reportRepeatedUsers, userLinesIn } from './acl-users.ts'
+import { type Line, type LineReader, NOT_KNOWN, refusalOf } from './check-line.ts'
 import { isBefore, versionText } from './versions.ts'
 
 const MOST_INCLUDES = 50
@@ -39,14 +40,6 @@ export interface Start extends LineReader {
   readonly findings: Findings
 }
 
-interface Line {
-  readonly words: readonly string[]
-  /** The file or service, and the line in it. */
-  readonly source: string
-  readonly where: string
-  readonly isCertain: boolean
-}
-
 /** Reads a server's arguments and files as the server would, and reports each line that it would refuse. */
 export function readSettings(start: Start): Settings & { readonly configFile: string | undefined; readonly folder: string } {
   const commandLine = readCommandLine(start.args.map(bytesFromText))
@@ -62,10 +55,12 @@ export function readSettings(start: Start): Settings & { readonly configFile: st
   const sentinelLines = checkedSentinelLines(ofSentinel, { ...start, isSentinel }, reader.isWhole)
   const aclFile = directives.get('aclfile')?.[0]
   const declared = others.filter(({ words }) => words[0] === 'user')
-  const ofFile = aclFile ? userLinesIn(start.files.read(posix.resolve(reader.folder, aclFile)), aclFile) : undefined
+  const ofFile = aclFile ? userLinesIn(start.files.read(posix.resolve(reader.folder, aclFile)), aclFile, start) : undefined
   if (aclFile && declared[0]?.isCertain === true) start.findings.add('refused-setting', [declared[0].source], `${placeOf(declared[0])}: users cannot be declared here and in an aclfile`)
   checkedDirectives([...others.filter(({ words }) => words[0] === 'loadmodule'), ...(ofFile ?? [])], start)
-  const users = (aclFile ? ofFile : declared)?.map(({ words }) => words.slice(1))
+  const userLines = aclFile ? ofFile : declared
+  reportRepeatedUsers(userLines ?? [], start)
+  const users = userLines?.map(({ words, isCertain }) => [...words.slice(1), ...(isCertain ? [] : [unknown('user')])])
   return { directives, sentinelLines, users, isSentinel, isWhole: reader.isWhole, configFile, folder: reader.folder }
 }
 
@@ -184,9 +179,4 @@ function checkedSentinelLines(lines: readonly Line[], start: Start, isWhole: boo
   const isSure = isWhole && lines.every((line) => line.isCertain && !isUnknown(line.words[2] ?? ''))
   if (refused?.line.line !== undefined && (isSure || !/No such master|Duplicate/i.test(refused.reason))) refuse(refused.line.line, refused.reason)
   return lines.map((line) => [optionOf(line), ...valuesOf(line, optionOf(line), start, 2)])
-}
-
-function userLinesIn(aclFile: StoredFile | undefined, path: string): Line[] | undefined {
-  const lines = aclFile?.text.split(/\r\n|\r|\n/).map((line, at) => ({ words: asciiTrim(line).split(/[ \t]+/), source: aclFile.origin ?? path, where: `line ${at + 1}`, isCertain: true }))
-  return lines?.some(({ words }) => isUnknown(words[0]!)) === false ? lines.filter(({ words }) => words[0] === 'user') : undefined
 }

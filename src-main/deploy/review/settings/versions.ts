@@ -84,3 +84,9 @@ export function refusalOfSkipped(name: string, words: readonly string[]): string
 export function isOlder(one: ServerVersion | undefined, other: ServerVersion | undefined): boolean {
   return one !== undefined && one.server === other?.server && one.number < other.number
 }
+
+/** Whether a replica surely can't load the snapshot of a primary of the other product. Redis 7.2 up to Valkey 8.1 share a format, and Valkey 9.1 falls back to it. */
+export function refusesSnapshot(replica: ServerVersion, primary: ServerVersion): boolean {
+  if (replica.server === primary.server) return false
+  return primary.server === 'redis' ? primary.number >= 704 : primary.number === 900 || replica.number < 702
+}

@@ -12,11 +12,11 @@ const IS_STATE = /^[0-9a-f]{40} /im
 
 /** Whether the file has settings of a server, and is not a node's own state. */
 export function isServerConf({ path, text }: DeployFile): boolean {
-  return /\.(conf|cfg|cnf)(\.(?!bak|old|orig)\w+)?$|\.(tmpl|template|tpl)$/i.test(path) && OF_A_SERVER.test(text) && !IS_STATE.test(text) && !/^[ \t]*(\[\w+\]|(server|http|frontend|global)\b[ \t{]*)\r?$/m.test(text)
+  return /\.(conf(ig)?|cfg|cnf)(\.(?!bak|old|orig)\w+)?$|\.(tmpl|template|tpl)$/i.test(path) && OF_A_SERVER.test(text) && !IS_STATE.test(text) && !/^[ \t]*(\[\w+\]|(server|http|frontend|global)\b[ \t{]*)\r?$/m.test(text)
 }
 
 export function isTemplate({ path, text }: DeployFile): boolean {
-  return !/\.(conf|cfg|cnf)$/i.test(path) || /templ|tmpl|example|sample|default/i.test(posix.basename(path)) || /^[ \t]*(?!requirepass|masterauth|proc-title|user|notify)[a-z][^#\n]*(\$\{?[A-Za-z_]|\{\{|<[A-Za-z_-]+>)|^port +[A-Z_%@{]/m.test(text)
+  return !/\.(conf(ig)?|cfg|cnf)$/i.test(path) || /templ|tmpl|example|sample|default/i.test(posix.basename(path)) || /^[ \t]*(?!requirepass|masterauth|proc-title|user|notify)[a-z][^#\n]*(\$\{?[A-Za-z_]|\{\{|<[A-Za-z_-]+>)|^port +[A-Z_%@{]/m.test(text)
 }
 
 /**

@@ -1,4 +1,5 @@
-import { bytesOf, type Deployment, type Place, valueOf } from '../deployment.ts'
+import { LEAST_MEMORY_PER_MAXMEMORY } from '../../formats/kubernetes/sizes.ts'
+import { bytesOf, type Deployment, isOn, type Place, valueOf } from '../deployment.ts'
 import { FileTree, isWithin, type Mount } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { type Image, isServerImage, soundsLikeServer } from '../images.ts'
@@ -20,6 +21,8 @@ export interface Container {
   readonly hasOtherVariables: boolean
   readonly folder: string | undefined
   readonly mounts: readonly Mount[]
+  /** Whether the user may give it mounts that no file names. */
+  readonly hasOtherMounts?: boolean | undefined
   readonly isInteractive: boolean
   /** Whether Docker's init starts the command, which gives a script without `#!` to a shell. */
   readonly hasInit: boolean
@@ -95,7 +98,7 @@ function checkMemory({ name, memoryLimitBytes }: Container, { servers, findings 
   // A replica holds what its primary does, whatever its own maxmemory.
   const isUnbounded = servers.some((server) => server.isWhole && !server.isSentinel && !server.directives.has('replicaof') && bytesOf(server, 'maxmemory') === 0 && !isUnknown(valueOf(server, 'maxmemory') ?? ''))
   if (memoryLimitBytes < LEAST_MEMORY_BYTES) findings.add('tiny-value', [name], `memory: ${memoryLimitBytes}`)
-  else if (servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) >= memoryLimitBytes) findings.add('over-memory-limit', [name], limit)
+  else if (servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) * LEAST_MEMORY_PER_MAXMEMORY > memoryLimitBytes) findings.add('over-memory-limit', [name], limit)
   else if (isUnbounded && memoryLimitBytes > 0) findings.add('no-maxmemory', [name], limit)
 }
 
@@ -108,9 +111,11 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
   if (mayLackServer) findings.add('unread-part', [name], `image: ${image.name}`)
   const written = servers.flatMap(({ stateFile, dataFile }) => [stateFile, dataFile])
   if (container.readOnlyField !== undefined && (files.hasWrittenOutsideMounts || written.some((file) => file?.store === files.own))) findings.add('unread-part', [name], container.readOnlyField)
-  for (const { dataFile, stateFile } of servers) {
-    // The official images have a volume at /data, which Docker keeps.
-    const isInContainer = dataFile?.store === files.own && place.kind !== 'pod' && !(image.family === 'official' && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store }) => isPersistent === true && store !== deployment.opened))
+  for (const server of servers) {
+    const { dataFile, stateFile } = server
+    // Without a mount and without a setting for it, nobody has asked to keep the keys.
+    const isAskedToKeep = (isOn(server, 'appendonly') || server.directives.has('save')) && image.family === 'official' && container.hasOtherMounts !== true
+    const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !(image.family === 'official' && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store }) => isPersistent === true && store !== deployment.opened))
     const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
     if (dataFile?.isPersistent === false && !isInContainer && !isReported && !findings.has('read-only-data')) findings.add('keys-not-kept', [name], dataFile.seenPath)
   }

@@ -66,6 +66,7 @@ export const DOCKER_RUN_OPTION = /^(-[dit]+|--(detach|rm|interactive|tty|privile
 export const DOCKERFILE_KEYWORD = /^(FROM|ARG|ENV|WORKDIR|CMD|ENTRYPOINT|VOLUME|COPY|ADD|RUN|LABEL|MAINTAINER|EXPOSE|USER)$/
 export const UNIT_KEY = /^(Description|Documentation|After|Before|Wants|WantedBy|PartOf|Alias|Type|ExecStart(Pre)?|Environment(File)?|WorkingDirectory|User|Group|UMask|PIDFile|Restart(Sec)?|Timeout\w*Sec|LimitNOFILE|(State|Runtime|Logs)Directory(Mode)?|NoNewPrivileges|Standard(Output|Error)|SyslogIdentifier|RemainAfterExit)$/
 
+const METADATA: Known = { 'name|namespace|labels|annotations|creationTimestamp|uid|resourceVersion|generation|selfLink|finalizers|ownerReferences|managedFields': true }
 const SECURITY_CONTEXT: Known = {
   'runAs(User|Group|NonRoot)|fsGroup.*|supplementalGroups|allowPrivilegeEscalation|privileged|capabilities|readOnlyRootFilesystem': true,
   'seccompProfile': { type: /^(RuntimeDefault|Unconfined)$/ },
@@ -104,7 +105,8 @@ export const POD: Known = {
 }
 
 export const WORKLOAD: Known = {
-  'apiVersion|kind|metadata|status': true,
+  'apiVersion|kind|status': true,
+  'metadata': METADATA,
   'spec': {
     'template|replicas|serviceName': true,
     'minReadySeconds|revisionHistoryLimit|progressDeadlineSeconds|backoffLimit|ttlSecondsAfterFinished': COUNT,
@@ -118,15 +120,21 @@ export const WORKLOAD: Known = {
 }
 
 export const SERVICE: Known = {
-  'kind|metadata|status': true,
-  'apiVersion': /^v1$/,
+  'apiVersion|kind|status': true,
+  'metadata': METADATA,
   'spec': {
-    'selector|clusterIPs?|publishNotReadyAddresses|sessionAffinity|ipFamil.*|externalTrafficPolicy|loadBalancer.*': true,
-    'ports': { 'name|port|targetPort|protocol|nodePort|appProtocol': true },
+    'selector|publishNotReadyAddresses|ipFamil(ies|yPolicy)|loadBalancer(IP|Class|SourceRanges)': true,
+    // Which addresses and node ports there are is a setting of the cluster.
+    'clusterIPs?': /^(None)?$/,
+    'sessionAffinity': /^(None|ClientIP)$/,
+    'externalTrafficPolicy': /^(Cluster|Local)$/,
+    'ports': { 'name|port|targetPort|protocol|appProtocol': true, 'nodePort': /^(3[01]\d{3}|32[0-6]\d\d|327[0-5]\d|3276[0-7])$/ },
     'type': /^(ClusterIP|NodePort|LoadBalancer)$/,
     'internalTrafficPolicy': /^Cluster$/,
   },
 }
+
+export const GIVEN_DATA: Known = { 'apiVersion|kind|data|stringData|binaryData|type|immutable': true, 'metadata': METADATA }
 
 /** Kinds of objects beside the workloads. */
 export const KUBERNETES_KIND = /^(ConfigMap|Secret|Service|NetworkPolicy|Kustomization|Namespace|ServiceAccount|(Cluster)?Role(Binding)?|PodDisruptionBudget|PersistentVolume(Claim)?|StorageClass|Ingress|(Service|Pod)Monitor|PrometheusRule|Certificate|(Cluster)?Issuer|(Sealed|External)Secret|)$/

@@ -3,16 +3,22 @@ import { type Deployment, listeningPorts, type Place } from '../deployment.ts'
 import { Findings } from '../findings.ts'
 import { isUnknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
-import { KUBERNETES_KIND, otherFields, POD, SERVICE, WORKLOAD } from './known-fields.ts'
+import { GIVEN_DATA, KUBERNETES_KIND, otherFields, POD, SERVICE, WORKLOAD } from './known-fields.ts'
+import { checkManifest } from './manifest-rules.ts'
 import { followPod, type Pod } from './pods.ts'
 import type { Docker } from './services.ts'
-import { documentsOf } from './yaml-file.ts'
+import { documentsOf, KUBECTL_TAGS } from './yaml-file.ts'
 
 const MOST_PODS = 1000
 /** Where each kind keeps the template of its pods, and the API version that Kubernetes has served since 1.16 or 1.25. */
 const WORKLOADS: ReadonlyMap<string, readonly [template: string, apiVersion: string]> = new Map([
   ['StatefulSet', ['spec.template', 'apps/v1']], ['Deployment', ['spec.template', 'apps/v1']], ['DaemonSet', ['spec.template', 'apps/v1']], ['ReplicaSet', ['spec.template', 'apps/v1']],
   ['ReplicationController', ['spec.template', 'v1']], ['Job', ['spec.template', 'batch/v1']], ['CronJob', ['spec.jobTemplate.spec.template', 'batch/v1']], ['Pod', ['', 'v1']],
+])
+/** The other kinds whose fields are checked, with their API version. */
+const OTHER_KINDS: ReadonlyMap<string, string> = new Map([
+  ...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'Namespace', 'PersistentVolume', 'PersistentVolumeClaim'].map((kind) => [kind, 'v1'] as const),
+  ['PodDisruptionBudget', 'policy/v1'], ['NetworkPolicy', 'networking.k8s.io/v1'],
 ])
 
 export function isManifest({ path, text }: DeployFile): boolean {
@@ -26,7 +32,7 @@ export function isHelmTemplate({ text }: DeployFile): boolean {
 /** Follows the pods of these manifests. @param around other manifests, of which only the ConfigMaps, Secrets and Services count */
 export function followManifests(docker: Docker, files: readonly DeployFile[], around: readonly DeployFile[]): void {
   const { deployment } = docker
-  const objectsOf = (file: DeployFile, findings: Findings): Fields[] => (documentsOf(file, findings) ?? []).flatMap((document) => (at(document, 'kind') === 'List' ? listOf(at(document, 'items')) : [document])).map(fieldsOf)
+  const objectsOf = (file: DeployFile, findings: Findings): Fields[] => (documentsOf(file, findings, KUBECTL_TAGS) ?? []).flatMap((document) => (at(document, 'kind') === 'List' ? listOf(at(document, 'items')) : [document])).map(fieldsOf)
   const own = files.flatMap((file) => objectsOf(file, /redis|valkey/i.test(file.path + file.text) ? deployment.findings : new Findings()))
   const all = [...own, ...around.flatMap((file) => objectsOf(file, new Findings()))]
   for (const { path } of files) deployment.used.add(path)
@@ -42,12 +48,23 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
   if (peers.length > 1) checkVolumes(deployment, own)
   for (const object of own) {
     const kind = textOf(object['kind'])
+    if (peers.length > 0) checkOtherObject(object, deployment.findings)
     if (/redis|valkey/i.test(kind)) deployment.findings.add('operator', [nameOf(object)], kind)
     const changesPods = kind === 'Kustomization' && Object.keys(object).some((key) => /^(patches.*|.*Generator|images|replicas|name(Pre|Suf)fix|helmCharts)$/.test(key))
     if (changesPods || (kind === 'HelmRelease' && /redis|valkey/.test(JSON.stringify(object)))) deployment.findings.add('unread-part', [], kind)
     if (kind === 'NetworkPolicy' && pods.some((pod) => matches(at(object, 'spec.podSelector.matchLabels') ?? {}, pod) && blocksPeers(deployment, object, pod, peers))) deployment.findings.add('unread-part', [nameOf(object)], kind)
     if (peers.length > 0 && mayActOnPods(object, peers)) deployment.findings.add('unread-part', [nameOf(object)], kind)
   }
+}
+
+function checkOtherObject(object: Fields, findings: Findings): void {
+  const [kind, given] = [textOf(object['kind']), textOf(object['apiVersion'])]
+  const apiVersion = OTHER_KINDS.get(kind)
+  // Other controllers have kinds with the same names.
+  if (apiVersion === undefined || /\.(?!k8s\.io\/|io\/)/.test(given)) return
+  if (given !== apiVersion) findings.add('refused-manifest', [nameOf(object)], `apiVersion: ${given} → ${apiVersion}`)
+  checkManifest(object, findings)
+  if (kind === 'ConfigMap' || kind === 'Secret') for (const field of otherFields(object, GIVEN_DATA)) findings.add('unread-part', [nameOf(object)], field)
 }
 
 /** Volumes with one folder give their pods the same files, if Kubernetes binds the servers' claims to them. */
@@ -77,6 +94,7 @@ function podsOf(deployment: Deployment, object: Fields): Pod[] {
   const template = path === '' ? object : fieldsOf(at(object, path))
   const labels = fieldsOf(at(template, 'metadata.labels'))
   const findings = new Findings()
+  checkManifest(object, findings)
   if (object['apiVersion'] !== apiVersion) findings.add('refused-manifest', [name], `apiVersion: ${textOf(object['apiVersion'])} → ${apiVersion}`)
   else if (apiVersion === 'apps/v1' && (at(object, 'spec.selector') === undefined || !matches(at(object, 'spec.selector.matchLabels') ?? {}, { labels }))) findings.add('refused-manifest', [name], 'spec.selector')
   if (listOf(at(object, 'spec.volumeClaimTemplates')).some((claim) => at(claim, 'spec.resources.requests.storage') === undefined)) findings.add('refused-manifest', [name], 'volumeClaimTemplates: resources.requests.storage')
@@ -143,7 +161,6 @@ function checkService(deployment: Deployment, service: Fields, pods: readonly Po
   }
   if (selected.some(({ place }) => portsAt(deployment, place).length > 0)) {
     for (const field of otherFields(service, SERVICE)) deployment.findings.add('unread-part', [name], field)
-    if (ports.length > 1 && listOf(at(service, 'spec.ports')).some((port) => at(port, 'name') === undefined)) deployment.findings.add('refused-manifest', [name], 'spec.ports.name')
   }
   for (const { place } of selected) {
     const [listening, targets] = [portsAt(deployment, place), place.routes.filter((route) => route.name === name).map(({ targetPort }) => targetPort)]

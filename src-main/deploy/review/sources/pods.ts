@@ -107,7 +107,7 @@ function refusedFields(container: Fields, spec: Fields, program: string): string
   const mount = listOf(container['volumeMounts']).find((each) => isWithin(program, posix.resolve('/', textOf(at(each, 'mountPath')))))
   const configMap = at(listOf(spec['volumes']).find((volume) => mount !== undefined && at(volume, 'name') === at(mount, 'name')), 'configMap')
   const mayRun = configMap === undefined || at(configMap, 'defaultMode') !== undefined || listOf(at(configMap, 'items')).some((item) => at(item, 'mode') !== undefined)
-  return [...Object.keys(container).filter((key) => !CONTAINER_KEY.test(key)), ...(texts.every((text) => typeof text === 'string') ? [] : ['command, args, env: 1 → "1"']), ...(mayRun ? [] : ['configMap.defaultMode: 0755'])]
+  return [...Object.keys(container).filter((key) => !CONTAINER_KEY.test(key)), ...(texts.every((text) => typeof text === 'string') ? [] : [`command, args, env: ${texts.some((text) => typeof text === 'boolean') ? 'yes → "yes"' : '1 → "1"'}`]), ...(mayRun ? [] : ['configMap.defaultMode: 0755'])]
 }
 
 function amountOf(container: Fields, resource: string): number {

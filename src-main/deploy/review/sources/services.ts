@@ -22,6 +22,8 @@ export interface Service {
   readonly variables: ReadonlyMap<string, string>
   /** Whether the user may give it variables that no file names. */
   readonly hasOtherVariables?: boolean
+  /** Whether the user may give it mounts that no file names. */
+  readonly hasOtherMounts?: boolean
   /** What was found while it was read. It counts if the service is about Redis. */
   readonly findings: Findings
 }
@@ -78,7 +80,7 @@ export class Docker {
       name, image, words, mounts, findings, place: this.place(service), hostname: textOf(fields['hostname']) || name,
       environment: new Map([...environmentFiles.flatMap((file) => [...variablesOf(file?.text ?? '')]), ...environmentOf(fields['environment'], service.variables)]),
       hasOtherVariables: service.hasOtherVariables === true || environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
-      hasInit: fields['init'] === true, restartPolicy: restartPolicyOf(fields),
+      hasOtherMounts: service.hasOtherMounts, hasInit: fields['init'] === true, restartPolicy: restartPolicyOf(fields),
       memoryLimitBytes: sizeBytesOf(at(fields, 'deploy.resources.limits.memory') ?? fields['mem_limit']),
       readOnlyField: fields['read_only'] === true ? 'read_only' : undefined,
       probes: [{ field: 'healthcheck', words: typeof test === 'string' ? ['sh', '-c', test] : listOf(test).map(textOf).flatMap((word) => (word === 'CMD-SHELL' ? ['sh', '-c'] : word === 'CMD' ? [] : word)) }],
@@ -108,7 +110,8 @@ export class Docker {
   #mountsOf({ name, fields, folder }: Service): Mount[] {
     const volumes = [...listOf(fields['volumes']), ...[fields['tmpfs'] ?? []].flat().map((path) => ({ type: 'tmpfs', target: textOf(path).split(':')[0] }))].map((entry) => ({ ...volumeOf(entry), isPersistent: at(entry, 'type') !== 'tmpfs' }))
     return volumes.filter(({ target }) => target !== '').map(({ source, target, isReadOnly, isPersistent }) => {
-      const mount = { target: posix.resolve('/', target), isReadOnly, isPersistent }
+      // After `down`, the next `up` gets a new volume in place of one without a name.
+      const mount = { target: posix.resolve('/', target), isReadOnly, isPersistent: isPersistent && source !== '' }
       if (/[/\\]|^[.~]/.test(source) || isUnknown(source)) return { ...mount, store: this.deployment.opened, source: hostPath(folder, source) }
       return { ...mount, store: this.volume(source || `${name}:${target}`), source: '/' }
     })

@@ -1,14 +1,20 @@
-import { parseAllDocuments } from 'yaml'
+import { parseAllDocuments, type ScalarTag } from 'yaml'
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Findings } from '../findings.ts'
 
+/** What kubectl reads as in YAML 1.1, and Compose as text. */
+export const KUBECTL_TAGS: readonly ScalarTag[] = [
+  { tag: 'tag:yaml.org,2002:bool', default: true, test: /^([yYnN]|[yY]es|YES|[nN]o|NO|[oO]n|ON|[oO]ff|OFF)$/, resolve: (text) => /^(y|on)/i.test(text) },
+  { tag: 'tag:yaml.org,2002:int', default: true, test: /^[-+]?(0[0-7]+|0b[01]+|\d+_[\d_]*)$/, resolve: (text) => Number(text.replaceAll('_', '').replace(/^0(?=\d)/, '0o')) },
+]
+
 /** The documents of a YAML file; undefined, with a finding, if it can't be read. */
-export function documentsOf({ path, text }: DeployFile, findings: Findings): unknown[] | undefined {
+export function documentsOf({ path, text }: DeployFile, findings: Findings, ownTags: readonly ScalarTag[] = []): unknown[] | undefined {
   const oddAt = text.split(/\r\n|\r|\n/).findIndex((line) => /^[^#"']*[\u00a0\u3000]/.test(line))
   if (oddAt !== -1) findings.add('odd-blank', [path], oddAt + 1)
   if (/^```/m.test(text)) return void findings.add('unreadable', [path], 'a line of ``` from Markdown is in it')
   try {
-    const documents = parseAllDocuments(text.replace(/\r(?!\n)/g, '\n'), { merge: true, logLevel: 'silent' })
+    const documents = parseAllDocuments(text.replace(/\r(?!\n)/g, '\n'), { merge: true, logLevel: 'silent', customTags: (tags) => [...ownTags, ...tags] })
     const error = documents.flatMap(({ errors }) => errors)[0]
     if (error !== undefined) throw error
     // A value that contains itself is refused here, and not wherever it is first walked.
