@@ -97,6 +97,7 @@ const OF_KEYS: readonly Rule[] = [
   [/^its groups have more than 20,000 pending entries$/, '它的消费者组有超过 20,000 条待处理条目'],
   [/^it changed while it was read$/, '读取期间它被更改了'],
   [/^the job was stopped in the middle of this key$/, '任务在处理此键的中途被停止'],
+  [/^it has fewer cells than the header and no line end.*$/, '这一行的单元格比表头少，也没有换行符，可能被截断了'],
   [/^the server answers too slowly to tell when it expires$/, '服务器应答太慢，无法确定它的过期时间'],
   [/^the target took so long that its fields would expire too late$/, '目标耗时太久，其字段会过期得太晚'],
   [/^a value of this type can only be read at once.*$/, '这种类型的值只能一次读完，而它超过了 8 MB'],

@@ -2,6 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { bytesFromExact } from '../../explorer/exact-text.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { BulkOrder } from './bulk-data.ts'
+import { isDraft } from './draft.ts'
 import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
 import { DUMP_REFUSED, type KeyWriter, type WriteResult } from './key-writer.ts'
@@ -50,7 +51,7 @@ class Copy {
 
   async take(found: readonly Bytes[], node: NodeLabel): Promise<void> {
     const keys = found.filter((key) => {
-      if (this.#writer.isOwnDraft(key)) return false
+      if (isDraft(key)) return false
       if (this.#whyNot(key) === undefined) return this.#job.ledger.take(key)
       this.#leaveOut(key, node)
       return false

@@ -20,7 +20,7 @@ export interface Extent {
 
 export const PART_LOST = 'a part of its value was lost on the node while it was written'
 /** A draft that nobody finishes goes away by itself. */
-const DRAFT_TTL_MS = String(60 * 60 * 1000)
+export const DRAFT_TTL_MS = String(60 * 60 * 1000)
 /** To find an ending that keeps the slot, some 16,000 names are hashed. */
 const MOST_TRIED_NAME_BYTES = 1000
 
@@ -103,14 +103,15 @@ function countOf(value: Value): number | undefined {
   return value.form === 'stream' ? value.entries.length : undefined
 }
 
+/** Of any job. */
+export function isDraft(key: Bytes): boolean {
+  return /slotscope:draft:[0-9a-f-]{36}:\d/.test(key)
+}
+
 /** Names for the drafts of one job, each in the slot of its key. */
 export class DraftNames {
   readonly #mark = `slotscope:draft:${randomUUID()}:`
   #count = 0
-
-  has(key: Bytes): boolean {
-    return key.includes(this.#mark)
-  }
 
   /** Apart from the keys of applications. */
   apartFrom(key: Bytes): Bytes {

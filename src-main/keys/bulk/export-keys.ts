@@ -4,6 +4,7 @@ import { formatAddress } from '../../explorer/address.ts'
 import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../explorer/csv-text.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { BulkOrder } from './bulk-data.ts'
+import { isDraft } from './draft.ts'
 import type { ExportFile } from './export-file.ts'
 import { CSV_COLUMNS, CSV_LEFT_OUT, CSV_NOTES, FORMAT_NAME, FORMAT_VERSION } from './file-item.ts'
 import { unreadParts } from './findings.ts'
@@ -27,7 +28,7 @@ export async function exportKeys(job: Job, { filter, format }: Extract<BulkOrder
   const sinkAt = (node: NodeLabel): KeySink => (format === 'csv' ? tableSink : linesSink)(job, file, node)
   try {
     await file.write([format === 'csv' ? BYTE_ORDER_MARK + csvLine(CSV_COLUMNS) : `${jsonText({ format: FORMAT_NAME, version: FORMAT_VERSION, madeAt: new Date().toISOString(), db, group, filter })}\n`])
-    await scanToRead(job, filter, (keys, node) => reader.read(keys.filter((key) => ledger.take(key)), sinkAt(node), { foundAt: node }))
+    await scanToRead(job, filter, (keys, node) => reader.read(keys.filter((key) => !isDraft(key) && ledger.take(key)), sinkAt(node), { foundAt: node }))
     if (format === 'jsonl') await file.write([`${jsonText({ end: true, keyCount: ledger.total.done, isComplete: job.isFlawless })}\n`])
     else if (!job.isFlawless) await file.write([csvLine(CSV_COLUMNS.map((column) => (column === 'note' ? CSV_NOTES.incomplete : undefined)))])
     await file.finish()

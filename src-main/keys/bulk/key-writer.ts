@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
 import { formatAddress } from '../../explorer/address.ts'
 import { type Courier, type Delivery, type Errand, tookMs, undone } from './courier.ts'
-import { clearCommand, Draft, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
+import { clearCommand, Draft, DRAFT_TTL_MS, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
 import { hasExpired, type Piece, type Value } from './piece.ts'
@@ -71,10 +71,6 @@ export class KeyWriter {
     this.#courier = courier
     this.#replaces = replaces
     this.#tellsNew = tellsNew
-  }
-
-  isOwnDraft(key: Bytes): boolean {
-    return this.#names.has(key)
   }
 
   /** @returns what became of each piece */
@@ -183,14 +179,17 @@ export class KeyWriter {
 
   #publishErrand({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): Errand {
     const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
-    if (draft !== undefined && isCopied === true) return { key, commands: [expiryCommand(draft.name, expiresAtMs), ['EXISTS', draft.name], ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])]] }
-    if (draft !== undefined) return { key, commands: [expiryCommand(draft.name, expiresAtMs), [this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]] }
+    if (draft !== undefined) {
+      const placing = isCopied === true ? [['EXISTS', draft.name], ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])]] : [[this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]]
+      // A draft that stays has just lost its expiry.
+      return { key, commands: [expiryCommand(draft.name, expiresAtMs), ...placing, ['PEXPIRE', draft.name, DRAFT_TTL_MS]] }
+    }
     const { bytes } = value as Extract<Value, { bytes: Bytes }>
     if (value.form === 'dump') return { key, commands: [['RESTORE', key, ttlMs ?? '0', bytes, ...(this.#replaces ? ['REPLACE'] : [])]] }
     return { key, commands: [['SET', key, bytes, ...(ttlMs === undefined ? [] : ['PX', ttlMs]), ...(this.#replaces ? [] : ['NX'])]] }
   }
 
-  /** A draft loses its expiry just before it is renamed. It gets one again, in case the user may not send UNLINK. */
+  /** The short expiry is for a user who may not send UNLINK. */
   async #discard(writes: readonly Write[]): Promise<void> {
     const names = writes.flatMap(({ draft, isCopied, result }) => (draft === undefined || (result?.outcome === 'done' && isCopied !== true) ? [] : [draft.name]))
     await this.#courier.deliver(names.map((name) => ({ key: name, commands: [['PEXPIRE', name, '1000'], ['UNLINK', name]], isOnce: true })))
@@ -207,13 +206,14 @@ function isGone({ piece, draft }: Write): boolean {
 
 function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult {
   const { replies, at } = delivery
+  const placed = replies.at(write.draft === undefined ? -1 : -2)
   // A key that was renamed is written, whatever became of its expiry. That shows when it is read back.
-  const failure = replies.at(-1)?.type === 'error' ? delivery.failure : undefined
+  const failure = placed?.type === 'error' ? delivery.failure : undefined
   // The draft got its expiry first, and may not have lived until it was renamed.
   if (failure === 'ERR no such key' || (write.isCopied === true && replyBytes(replies[1]) === '0')) return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
   if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
   if (failure !== undefined) return undone({ ...delivery, failure: explained(failure) })
-  if (!['OK', '1'].includes(replyBytes(replies.at(-1)) ?? '')) return undone(delivery, EXISTS)
+  if (!['OK', '1'].includes(replyBytes(placed) ?? '')) return undone(delivery, EXISTS)
   const { piece: { key, type, value, expiresAtMs }, draft } = write
   const length = draft === undefined && value.form === 'string' ? value.bytes.length : draft?.length
   return { outcome: 'done', at, losses: draft?.losses ?? [], written: { key, type: value.form === 'dump' ? type : value.form, expiresAtMs, length, fieldExpiries: draft?.fieldExpiries ?? [], isNew } }

@@ -26,11 +26,11 @@ const NAMES: readonly (readonly [Column, RegExp])[] = [
 /** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
 const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   [
-    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b|^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b|\b(time ?left|(delete|evict) ?at|keep ?for)\b|ttlms|ablauf|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
+    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b|^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b|\b(time ?left|(delete|evict) ?at|keep ?for)\b|ttlms|ablauf|caducid|vencimiento|durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
     'an expiry', 'give the seconds that are left in a column named "ttl"',
   ],
   [/\b(h|hash ?)?fields?(names?)?\b|\b(feld|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
-  [/(?<!proto|geno|pheno|stereo|arche)types?\b|\b(kind|typ)\b|类型/, 'a type', 'name it "type"'],
+  [/(?<!proto|geno|pheno|stereo|arche)types?\b|\b(kind|typ|tipo)\b|^тип|类型/, 'a type', 'name it "type"'],
   [/\b(redis)?db(index|idx|name|num|number|id|no)?\b|data ?base|key ?space|datenbank|数据库|^库/, 'a database', 'make a file without this column for each database and import that there'],
 ]
 /** Files that have no header since they are no such table. */

@@ -44,7 +44,9 @@ export class TableParser implements ItemParser {
       const line = this.#line
       this.#line += raw.match(LINE_END)?.length ?? 0
       // An export ends every row with a line end.
-      if (this.#header.cells.join() === CSV_COLUMNS.join() && isLast && index === rows.length - 1 && /[^\r\n]$/.test(raw) && (isBroken || cells.length < CSV_COLUMNS.length)) return [{ line, bad: 'it is cut off' }, { flaw: FLAWS.cut }]
+      const isUnended = isLast && index === rows.length - 1 && /[^\r\n]$/.test(raw)
+      if (isUnended && this.#header.cells.join() === CSV_COLUMNS.join() && (isBroken || cells.length < CSV_COLUMNS.length)) return [{ line, bad: 'it is cut off' }, { flaw: FLAWS.cut }]
+      if (isUnended && !isBroken && cells.length < this.#header.cells.length && asciiTrim(raw) !== '') return [{ line, bad: 'it has fewer cells than the header and no line end, so it may be cut off' }]
       return isBroken ? [{ line, bad: `its quotes do not match, so nothing was read up to line ${this.#line - Number(/[\r\n]$/.test(raw))}` }] : this.#itemsOf(cells, line)
     })
     if (this.#rest.length > MOST_ROW_CHARS) throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)

@@ -44,6 +44,8 @@ export class KeyWalk {
   readonly #slotsAtStart: string
   readonly #shardsAtStart: Topology['shards']
   readonly #unservedSlotCount: number
+  /** By node id. A primary that gets a slot back has a new config epoch. */
+  readonly #epochs = new Map<string, string>()
   #lastSeen: Topology | undefined
   #haveSlotsMoved = false
   #isStopped = false
@@ -175,7 +177,8 @@ export class KeyWalk {
     const own = parseClusterNodes(replyBytes(reply) ?? '').find(({ flags }) => flags.has('myself'))
     if (own?.role !== 'primary') return
     const expected = this.#shardsAtStart.find(({ letter }) => letter === node.shard)?.slotRanges ?? []
-    this.#haveSlotsMoved ||= own.migrating.length + own.importing.length > 0 || own.slotRanges.join(' ') !== expected.join(' ')
+    this.#haveSlotsMoved ||= own.migrating.length + own.importing.length > 0 || own.slotRanges.join(' ') !== expected.join(' ') || own.configEpoch !== (this.#epochs.get(own.nodeId) ?? own.configEpoch)
+    this.#epochs.set(own.nodeId, own.configEpoch)
   }
 
   #noteMoves(): void {

@@ -47,6 +47,14 @@ describe.each(KINDS)('on %s', (kind) => {
     }
   })
 
+  it('an export passes over the draft of another job, and a table that is cut off replaces nothing', async () => {
+    const { id, client } = await lab.standalone(kind)
+    await client.mset('token', 'whole', `slotscope:draft:${crypto.randomUUID()}:1{0}`, 'half')
+    expect((await lab.export(id)).job.total.done).toBe(1)
+    const job = await lab.import(id, Buffer.from('key,value,ttl\nother,v,3600\ntoken,who'), true)
+    expect([job.state, await lab.reasons(job), await client.get('token')]).toEqual(['incomplete', [expect.stringContaining('may be cut off')], 'whole'])
+  })
+
   it('the highest expiry survives a copy and a file', async () => {
     const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
     await source.client.pipeline().set('k', 'v').call('PEXPIREAT', 'k', '9223372036854775807').exec()
@@ -70,6 +78,21 @@ describe.skipIf(isKindMissing('valkey-9', WHAT))('in a cluster', () => {
     await deaf.call('debug', 'drop-cluster-packet-filter', -2)
     for (const node of [nodes[2]!, nodes[0]!]) await node.call('cluster', 'setslot', 3300, 'node', ids[2]!)
     expect(verdictOf((await lab.export(id)).job)).toEqual(['incomplete', expect.stringContaining('Slots were moving')])
+  })
+
+  it('a job scans again after a slot has left and come back', async () => {
+    const { nodes, ids } = await start()
+    const [id, client] = [await lab.connect(nodes[0]!.port), lab.client(nodes[0]!.port)]
+    await client.mset(Array.from({ length: 3000 }, (_, at) => [`{f}${at}`, 'v']).flat())
+    const jobId = await lab.start(id, { kind: 'export', filter: { pattern: '' }, format: 'jsonl', path: `${lab.home}/back.jsonl` }, 'normal')
+    await until('it is under way', async () => (await lab.report(jobId)).total.done > 0)
+    for (const [to, from] of [[2, 0], [0, 2]] as const) {
+      for (const node of [nodes[to]!, nodes[from]!]) await node.call('cluster', 'setslot', 3300, 'node', ids[to]!)
+      await nodes[to]!.call('cluster', 'bumpepoch')
+    }
+    await until('the first has a new epoch', async () => (await nodes[0]!.text('cluster', 'bumpepoch')).startsWith('BUMPED') || !/cluster_my_epoch:1\r/.test(await nodes[0]!.text('cluster', 'info')))
+    await lab.ended(jobId)
+    expect(Number(/cmdstat_scan:calls=(\d+)/.exec(await nodes[1]!.text('info', 'commandstats'))![1])).toBe(2)
   })
 
   it('a rename into another slot keeps the key until a replica has the copy', async () => {

@@ -17,6 +17,7 @@ describe('a URL', () => {
     ['redis://h/3?socket_timeout=5&protocol=3', { host: 'h', port: 6379, db: 3, unused: ['socket_timeout', 'protocol'] }],
     ['redis://h/3, g:2', { host: 'h', port: 6379, db: 3, more: [{ host: 'g', port: 2 }] }],
     ['redis+sentinel://u:p@a,b:26380/orders/3?sentinel_password=s', { ...TWO, sentinelGroup: 'orders', db: 3, username: 'u', password: 'p', sentinelPassword: 's' }],
+    ['redis+sentinel://a,b:26380/7/3', { ...TWO, sentinelGroup: '7', db: 3 }],
     ['rediss-sentinel://p@a,b:26380/3#orders', { ...TWO, sentinelGroup: 'orders', db: 3, password: 'p', tls: true }],
     ['redis-sentinel://a,b:26380?sentinelMasterId=orders&database=3', { ...TWO, sentinelGroup: 'orders', db: 3 }],
     ['sentinel://:p@a/3;sentinel://:p@b:26380/3', { ...TWO, db: 3, password: 'p' }],
