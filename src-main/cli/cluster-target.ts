@@ -22,6 +22,8 @@ export interface ClusterTarget {
   /** The caller closes it. */
   readonly path: NetworkPath
   readonly credentials: Credentials | undefined
+  /** Of a saved connection. */
+  readonly db?: number | undefined
 }
 
 export function withClusterOptions(program: Command): Command {
@@ -44,11 +46,12 @@ export function clusterTarget(program: Command, seed: NodeAddress | undefined, o
     return { seed, credentials: targetCredentials(options, io), path: new NetworkPath({ seeds: [seed], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts }) }
   }
   if (seed !== undefined || name === undefined) return program.error('error: name the cluster by HOST:PORT or by --connection, and not by both')
+  if ((['tls', 'cacert', 'cert', 'key', 'sni', 'insecure'] as const).some((option) => options[option] !== undefined)) return program.error('error: a saved connection has its own settings for TLS, so leave out those options')
   const saved = new ProfileStore(join(appDataFolder(), 'connections.json')).list()
   const profile = saved.find((each) => each.name === name)
   if (profile === undefined) return program.error(`error: no saved connection is called ${JSON.stringify(name)}. There are: ${saved.flatMap((each) => (each.name === undefined ? [] : [JSON.stringify(each.name)])).join(', ') || 'none'}`)
   // The app keeps its secrets in the keychain, which only the app can read.
   const secrets = { password: options.pass ?? (passwordOfEnvironment(io.env) || undefined), sshPassword: io.env['SLOTSCOPE_SSH_PASSWORD'], sshPassphrase: io.env['SLOTSCOPE_SSH_PASSPHRASE'], tlsPassphrase: io.env['SLOTSCOPE_TLS_PASSPHRASE'] }
   const path = pathOfProfile(profile, secrets)
-  return { seed: path.natMap.announcedOf(profile.seeds[0]!), path, credentials: credentialsOf({ ...profile, username: options.user ?? profile.username }, secrets) }
+  return { seed: path.natMap.announcedOf(profile.seeds[0]!), path, db: profile.db, credentials: credentialsOf({ ...profile, username: options.user ?? profile.username }, secrets) }
 }

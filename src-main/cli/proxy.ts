@@ -77,6 +77,7 @@ async function serve(program: Command, seed: NodeAddress | undefined, options: O
   const onMemoryPressure = earlyCollection((maxMemoryMb * 1024 ** 2) / 10)
   const { signalled, cancel } = untilSignalled()
   try {
+    if ((target.db ?? 0) !== 0) throw new ProxyRefusal(`This connection is saved with database ${target.db}, but applications would begin in database 0. Save one without a database, and let them select theirs.`)
     const proxy = await ClusterProxy.start({ ...target, place, login, maxMemoryMb, maxClientMemoryMb, onMemoryPressure, onDisconnected, hasParallelPipelines: options.parallelPipelines, mode: options.single === true ? 'single' : 'recording', announcedHost: options.announce, onTrace: tracePrinter(options, io) })
     io.stdout.write(options.json === true ? `${JSON.stringify({ host: place.host, port: proxy.port, nodePorts: proxy.nodePorts })}\n` : readyText(proxy, options))
     await signalled

@@ -10,7 +10,7 @@ import { inTime } from '../explorer/in-time.ts'
 import { noteOwnSocket } from '../explorer/own-sockets.ts'
 import { Fifo } from './fifo.ts'
 import { commandsOf, type Greeting } from './greeting.ts'
-import { decoded, isError, messageOf } from './replies.ts'
+import { decoded, errorReply, isError, messageOf } from './replies.ts'
 import { ReplyCutter } from './reply-cutter.ts'
 
 const CONNECT_TIMEOUT_MS = 5000
@@ -18,6 +18,7 @@ const SILENCE_MS = 2000
 /** More is written at once, without a wait for the end of the turn. */
 const MOST_GATHERED_BYTES = 256 * 1024
 const LINK_BYTES = 4096
+const CERTIFICATE_LOGIN = errorReply('ERR A node takes the certificate of the proxy for a login, and has no RESET to end it. Give the proxy another certificate, or lend its login.')
 
 /** Whoever waits for the reply to a command. Exactly one of the two is called. */
 export interface Waiter {
@@ -40,6 +41,11 @@ export class GreetingRefused extends ConnectFailure {
 export function isOutOfReach({ reason, detail }: ConnectFailure): boolean {
   if (/\bE[MN]FILE\b|Too many open files/.test(detail)) return false
   return reason === 'unreachable' || reason === 'timeout' || reason === 'lost' || reason === 'tunnel'
+}
+
+/** Whether a reply to ACL WHOAMI names another user than the default one. */
+function isOtherUser(reply: Bytes): boolean {
+  return (/^(?:\$\d+\r\n|-NOPERM User )([^ \r]+)/.exec(reply)?.[1] ?? 'default') !== 'default'
 }
 
 /** The proxy itself has closed the link. */
@@ -170,8 +176,8 @@ export class NodeLink {
     this.#listenTo(stream)
     for (const args of commandsOf(greeting)) {
       const reply = await this.#greet(args)
-      // Servers without RESET take no certificate for a login.
-      if (isError(reply) && !(args[0] === 'RESET' && reply.startsWith('-ERR unknown command'))) throw new GreetingRefused(address, reply)
+      if (isError(reply) && args[0] !== 'RESET') throw new GreetingRefused(address, reply)
+      if (isError(reply) && isOtherUser(await this.#greet(['ACL', 'WHOAMI']))) throw new GreetingRefused(address, CERTIFICATE_LOGIN)
     }
     // A node doesn't tell its id before a login. The slot map's own connections check it, then.
     await checkIdentity(address, path.expectedIdAt(address), async (args) => decoded(await this.#greet(args))).catch((error: unknown) => {

@@ -32,7 +32,7 @@ const LOOKING: ReadonlyMap<string, ReadonlySet<string>> = new Map([
   ['slowlog', new Set(['get', 'help', 'len'])],
 ])
 
-/** These change something although their first two words are in `LOOKING`. */
+/** These change something although their first two words are in `LOOKING`. A server compares words only up to a NUL. */
 const CHANGING_AFTER_ALL = new Set(['acl log reset'])
 
 /** Flags that forbid a command, and the reason. They win over `readonly` (PSYNC is `admin` too), which wins over `may_replicate` (PFCOUNT). */
@@ -49,7 +49,7 @@ export function isKnownToLook(args: readonly Bytes[]): boolean {
   const [name = '', second = '', third = ''] = args.slice(0, 3).map((word) => asciiLower(word))
   if (SESSION.has(name)) return true
   const looking = LOOKING.get(name)
-  if (looking === undefined || CHANGING_AFTER_ALL.has(`${name} ${second} ${third}`)) return false
+  if (looking === undefined || CHANGING_AFTER_ALL.has(`${name} ${second} ${third.split('\0')[0]}`)) return false
   return args.length === 1 || looking.has(second) || looking.has(`${second} ${third}`)
 }
 

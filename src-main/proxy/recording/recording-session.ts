@@ -8,7 +8,7 @@ import { type CommandFacts, factsOf, isScript } from '../command-facts.ts'
 import { greetingAfter } from '../greeting.ts'
 import { isOutOfReach, LinkClosed, type NodeLink, type Waiter } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
-import { errorReply, failureReply, isError, isNoAuth, type Protocol } from '../replies.ts'
+import { errorReply, failureReply, isError, isNoAuth, messageOf, type Protocol } from '../replies.ts'
 import type { Attempt, Visitor } from '../report/recorder.ts'
 import type { Edit, ReplyEditor } from './reply-editor.ts'
 import { asksForAddresses, rewrittenRedirect, rewrittenTable } from './rewritten-addresses.ts'
@@ -87,7 +87,8 @@ export class RecordingSession implements Session {
     const link = this.#link
     if (link === undefined) return false
     const refusal = this.#refusalOf(name, args)
-    if (refusal !== undefined) return this.#refuse(refusal)
+    // Only the node can put the error between the replies of a stream. It repeats the name of an unknown command.
+    if (refusal !== undefined) return this.#streamedTables === undefined ? this.#refuse(refusal) : this.#stream('', [messageOf(refusal)], link)
     if (name === 'client') this.#parts.recorder.noteName(this.#visitor, args)
     if (name === 'exec' && this.#transaction === 'spoilt') return this.#discard(link)
     if (name === 'quit') this.#isQuitting = true

@@ -14,6 +14,7 @@ import { Errand, PATIENCE_MS, type Sender } from './errand.ts'
 import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
 export const PRIMARIES_UNKNOWN = errorReply('CLUSTERDOWN The cluster is down, so this command may not have reached all of its primaries')
+const FULL = '-ERR max number of clients'
 const RETRY_PAUSE_MS = 100
 /** What any primary can answer is then asked of the next one. */
 const HUNG_MS = 2000
@@ -32,6 +33,8 @@ export class Courier implements Sender {
   blockedLink: NodeLink | undefined
   /** What a node said to DISCARD when MULTI was last checked, if this user may not run it. */
   discardRefusal: Bytes | undefined
+  /** Counts the questions that got an error because no node took a link for them. */
+  unaskedCount = 0
   /** By the first reply since it connected or was reset: whether it has had to log in, and has not. */
   #lacksLogin: boolean | undefined
   #mayBeginFor: Greeting | undefined
@@ -228,10 +231,15 @@ export class Courier implements Sender {
       if (this.port.presence.isGone) return failureReply(new Error('The connection is closed.'))
       const node = nodes.shift()!
       const answer = ask(node).catch((failure: ConnectFailure) => failure)
-      const reply = nodes.length === 0 ? await answer : ((await inTime(answer, HUNG_MS)) ?? this.#giveUpOn(node))
+      const outcome = nodes.length === 0 ? await answer : ((await inTime(answer, HUNG_MS)) ?? this.#giveUpOn(node))
+      // A node that is full says so as soon as it has accepted the link, and closes it.
+      const reply = typeof outcome === 'string' && outcome.startsWith(FULL) ? new GreetingRefused(node, outcome) : outcome
       if (typeof reply === 'string') return reply
-      if (reply instanceof GreetingRefused) return reply.reply
-      if (!isOutOfReach(reply) || (nodes.length === 0 && !(await this.mayRetry(startedAtMs)))) return failureReply(reply)
+      const triesNext = reply instanceof GreetingRefused ? nodes.length > 0 && reply.reply.startsWith(FULL) : isOutOfReach(reply)
+      if (!triesNext || (nodes.length === 0 && !(await this.mayRetry(startedAtMs)))) {
+        this.unaskedCount++
+        return reply instanceof GreetingRefused ? reply.reply : failureReply(reply)
+      }
       if (nodes.length === 0) nodes = [...this.parts.map.primaries]
     }
   }

@@ -5,7 +5,7 @@ const WAYS = 16
 const BUCKET_BYTES = WAYS * 12 + 8
 
 /**
- * When the last write to each key had reached the proxy, in a hash table of fixed size. A full bucket forgets the write that arrived first,
+ * When the last write of each kind to each key had reached the proxy, in a hash table of fixed size. A full bucket forgets the write that arrived first,
  * and then counts all its keys as written at that time. So an answer may be too late, but never too early.
  */
 export class LaterWrites {
@@ -26,9 +26,9 @@ export class LaterWrites {
     this.#forgottenMs = new Float64Array(this.#bucketCount)
   }
 
-  note(key: Bytes, arrivedAtMs: number): void {
+  note(kind: number, key: Bytes, arrivedAtMs: number): void {
     this.anyAtMs = Math.max(arrivedAtMs, this.anyAtMs)
-    const bucket = this.#bucketOf(key)
+    const bucket = this.#bucketOf(kind, key)
     let oldest = bucket * WAYS
     for (let at = oldest; at < (bucket + 1) * WAYS; at++) {
       if (this.#fingerprints[at] === this.#fingerprint) return void (this.#arrivalsMs[at] = Math.max(arrivedAtMs, this.#arrivalsMs[at]!))
@@ -45,16 +45,16 @@ export class LaterWrites {
     this.#allAtMs = Math.max(arrivedAtMs, this.#allAtMs)
   }
 
-  lastArrivalMs(key: Bytes): number {
-    const bucket = this.#bucketOf(key)
+  lastArrivalMs(kind: number, key: Bytes): number {
+    const bucket = this.#bucketOf(kind, key)
     const way = this.#fingerprints.subarray(bucket * WAYS, (bucket + 1) * WAYS).indexOf(this.#fingerprint)
     return Math.max(this.#allAtMs, this.#forgottenMs[bucket]!, way === -1 ? 0 : this.#arrivalsMs[bucket * WAYS + way]!)
   }
 
   /** Two hashes in the manner of FNV-1a, with different multipliers. The second is the fingerprint. */
-  #bucketOf(key: Bytes): number {
-    let first = 0x811c9dc5
-    let second = key.length
+  #bucketOf(kind: number, key: Bytes): number {
+    let first = Math.imul(0x811c9dc5 ^ kind, 0x01000193)
+    let second = Math.imul(key.length * 8 + kind, 0x5bd1e995)
     for (let at = 0; at < key.length; at++) {
       first = Math.imul(first ^ key.charCodeAt(at), 0x01000193)
       second = Math.imul(second ^ key.charCodeAt(at), 0x5bd1e995)

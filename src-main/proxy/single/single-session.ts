@@ -1,6 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { ClientPort } from '../client/client-port.ts'
+import { sizeBytesOf } from '../client/memory-budget.ts'
 import type { Session } from '../client/session.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
 import { userOf } from '../greeting.ts'
@@ -19,6 +20,8 @@ import { Transaction, whyAborted } from './transaction.ts'
 const SUBSCRIBING = /^([ps]?)(un)?subscribe$/
 /** A server takes them before a login. */
 const WITHOUT_LOGIN: ReadonlySet<string> = new Set(['auth', 'hello', 'quit', 'reset'])
+/** The commands after them rely on them. */
+const PREPARING: ReadonlySet<string> = new Set(['auth', 'hello', 'multi', 'reset', 'select'])
 /** They have keys, but are about more than their slot. */
 const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe', 'sunsubscribe', 'restore-asking', 'cluster'])
 
@@ -44,7 +47,8 @@ export class SingleSession implements Session {
   }
 
   get heldBytes(): number {
-    return this.#courier.replyBytes + this.#transaction.heldBytes + this.#subscriptions.heldBytes + this.#connection.heldBytes
+    const { replyBytes, greeting: { auth } } = this.#courier
+    return replyBytes + (auth === undefined ? 0 : sizeBytesOf(auth)) + this.#transaction.heldBytes + this.#subscriptions.heldBytes + this.#connection.heldBytes
   }
 
   get awaitedLink(): Session['awaitedLink'] {
@@ -71,7 +75,7 @@ export class SingleSession implements Session {
     const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening && !this.#courier.lacksLogin
     if (isPlain && typeof command.slot === 'number') return this.#pipeline.send(command, command.slot)
     if (!this.#port.isIdle) return false
-    this.#runAlone(command, refusal === undefined ? this.#runIfLoggedIn(command) : this.#refuse(command, refusal))
+    this.#runAlone(command, refusal === undefined ? this.#runOrEnd(command) : this.#refuse(command, refusal))
     return true
   }
 
@@ -108,6 +112,17 @@ export class SingleSession implements Session {
     })
   }
 
+  /** A server that turns a connection away runs nothing of it. Here the next command might reach another node, without its database or transaction. */
+  #runOrEnd(command: CommandFacts): Promise<Bytes> | Bytes {
+    const { unaskedCount } = this.#courier
+    const running = this.#runIfLoggedIn(command)
+    if (typeof running === 'string' || !PREPARING.has(command.name)) return running
+    return running.then((reply) => {
+      if (isError(reply) && this.#courier.unaskedCount > unaskedCount) this.#port.end()
+      return reply
+    })
+  }
+
   /** The proxy answers many commands itself, but not before a node has shown that it would. */
   #runIfLoggedIn(command: CommandFacts): Promise<Bytes> | Bytes {
     const { name, args, slot } = command
@@ -119,6 +134,7 @@ export class SingleSession implements Session {
 
   #refuse({ name }: CommandFacts, refusal: Bytes): Bytes {
     if (name === 'exec' && this.#transaction.isOpen) this.#transaction.discard()
+    if (name === 'watch') this.#transaction.noteUnwatched(refusal)
     this.#transaction.spoil()
     return name === 'exec' ? whyAborted(refusal) : refusal
   }
@@ -207,9 +223,10 @@ export class SingleSession implements Session {
   }
 
   async #reset(command: CommandFacts): Promise<Bytes> {
-    // Redis 6.2 lets an ACL forbid it.
-    const reply = this.#port.hasLogin ? await this.#courier.probe(command.args) : ''
-    if (reply.startsWith('-NOPERM')) return this.#refuse(command, reply)
+    // Redis 6.2 wants a login for it, and lets an ACL forbid it.
+    const { unaskedCount } = this.#courier
+    const reply = await this.#courier.probe(command.args)
+    if (/^-(NOPERM|NOAUTH)/.test(reply) && this.#courier.unaskedCount === unaskedCount) return this.#refuse(command, reply)
     if (this.#transaction.isOpen) this.#transaction.discard()
     this.#transaction.unwatch()
     this.#subscriptions.close()

@@ -64,6 +64,8 @@ export class Transaction {
   readonly #courier: Courier
   #queued: CommandFacts[] | undefined
   #isSpoilt = false
+  /** A WATCH has failed that a lone server would have accepted. */
+  #lacksWatch = false
   /** The WATCH commands that nodes have accepted. */
   #watches: Errand[] = []
 
@@ -111,13 +113,22 @@ export class Transaction {
     if (this.isOpen) return this.#refuseInside(command, 'ERR WATCH inside MULTI is not allowed')
     const errand = this.#courier.errand({ ...command, isRead: true })
     const reply = await errand.finish()
-    if (isError(reply)) return reply
+    if (isError(reply)) {
+      this.noteUnwatched(reply)
+      return reply
+    }
     this.#watches.push(errand)
     this.heldBytes += sizeBytesOf(command.args)
     return reply
   }
 
+  /** A pipeline goes on after the error. Its transaction then fails as if the keys had changed. */
+  noteUnwatched(refusal: Bytes): void {
+    this.#lacksWatch ||= !this.isOpen && !/^-(NOPERM|NOAUTH)/.test(refusal)
+  }
+
   unwatch(): Bytes {
+    this.#lacksWatch = false
     this.heldBytes = 0
     for (const link of new Set(this.#watches.splice(0).map(({ link }) => link!))) link.send(['UNWATCH'], { onReply: () => undefined, onLost: () => undefined })
     return OK
@@ -163,9 +174,10 @@ export class Transaction {
     errand.queued = queued
     // A NOSCRIPT in the middle of a transaction could not be made up for.
     errand.preparations = [...new Set(queued.flatMap(({ name, args }) => parts.scripts.spelledOut(name, args)?.[1] ?? []))].map((body) => ['SCRIPT', 'LOAD', body])
-    if (watch === undefined) return errand.finish()
     // Only the link that has watched knows whether the keys have changed. If it can't run the transaction, they count as changed.
     const changed = greeting.protocol === 3 ? '_\r\n' : '*-1\r\n'
+    if (this.#lacksWatch) return changed
+    if (watch === undefined) return errand.finish()
     if (this.#watches.some(({ link }) => link !== watch.link || !link!.isUsable)) return changed
     errand.asking = watch.asking
     await errand.attempt()

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { errorReply } from '../replies.ts'
+import type { ChangeKind } from './change.ts'
 import { LaterWrites } from './later-writes.ts'
 import type { Write } from './write.ts'
 
@@ -13,6 +14,16 @@ const MOST_LISTED_KEYS = 16
 /** In place of the slot, for a write that has none. */
 const WHOLE_NODE = -1
 
+/** The kinds under which `LaterWrites` keeps a change of a key, and one of a single field or member. */
+const KINDS = { replace: 0, expire: 1, element: 2, add: 3, oneElement: 4 } as const
+/** The later changes of its key after which a command must not run. */
+const CONFLICTS: Readonly<Record<ChangeKind, readonly ChangeKind[]>> = {
+  replace: ['replace', 'expire', 'element', 'add'],
+  expire: ['replace', 'expire', 'element', 'add'],
+  element: ['replace', 'add'],
+  add: ['replace', 'element'],
+}
+
 /** A key, or a slot. */
 type Place = Bytes | number
 
@@ -24,12 +35,10 @@ type Place = Bytes | number
 export class WriteOrder {
   /** The writes that are under way or being retried, by place and writer, in the order of their arrival. */
   readonly #open = new Map<Place, Map<object, Write[]>>()
-  readonly #written: LaterWrites
-  readonly #replaced: LaterWrites
+  readonly #later: LaterWrites
 
   constructor(sizeBytes: number) {
-    this.#written = new LaterWrites(sizeBytes / 2)
-    this.#replaced = new LaterWrites(sizeBytes / 2)
+    this.#later = new LaterWrites(sizeBytes)
   }
 
   add(write: Write): void {
@@ -59,10 +68,12 @@ export class WriteOrder {
   }
 
   /** For a write that a node has run. One that it has refused, as for lack of rights, affects no other client. */
-  noteRun({ keys, replacedKeys, isFlush, arrivedAtMs }: Write): void {
-    if (isFlush) for (const table of [this.#written, this.#replaced]) table.noteAll(arrivedAtMs)
-    for (const key of keys) this.#written.note(key, arrivedAtMs)
-    for (const key of replacedKeys) this.#replaced.note(key, arrivedAtMs)
+  noteRun({ changes, isFlush, arrivedAtMs }: Write): void {
+    if (isFlush) this.#later.noteAll(arrivedAtMs)
+    for (const { kind, keys, elements } of changes) {
+      for (const key of keys) this.#later.note(KINDS[kind], key, arrivedAtMs)
+      for (const element of elements) this.#later.note(KINDS.oneElement, `${keys[0]} ${element}`, arrivedAtMs)
+    }
   }
 
   /**
@@ -86,10 +97,13 @@ export class WriteOrder {
   }
 
   /** Whether it would overwrite a later write, or change a value that one has set. */
-  #isOvertaken({ keys, overwrittenKeys, isFlush, arrivedAtMs }: Write): boolean {
+  #isOvertaken({ changes, isFlush, arrivedAtMs }: Write): boolean {
     const limitMs = arrivedAtMs + CONCURRENT_MS
-    if (isFlush) return this.#written.anyAtMs > limitMs
-    return overwrittenKeys.some((key) => this.#written.lastArrivalMs(key) > limitMs) || keys.some((key) => this.#replaced.lastArrivalMs(key) > limitMs)
+    if (isFlush) return this.#later.anyAtMs > limitMs
+    const isLater = (kind: keyof typeof KINDS, key: Bytes): boolean => this.#later.lastArrivalMs(KINDS[kind], key) > limitMs
+    return changes.some(({ kind, keys, elements }) => (
+      keys.some((key) => CONFLICTS[kind].some((other) => isLater(other, key))) || elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`))
+    ))
   }
 }
 
@@ -119,6 +133,6 @@ function firstBefore(write: Write, others: readonly Write[]): Write | undefined 
 /** @param others of one client */
 function sentAfter(write: Write, others: readonly Write[]): Write | undefined {
   if (!isAfter(others.at(-1)!, write)) return undefined
-  const overwrites = write.isFlush || write.overwrittenKeys.length > 0
-  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && (overwrites || other.isFlush || other.replacedKeys.length > 0))
+  const onlyAdds = ({ changes }: Write): boolean => changes.every(({ kind }) => kind === 'add')
+  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && !(onlyAdds(write) && onlyAdds(other)))
 }

@@ -21,7 +21,7 @@ const LOOKS = [
 const CHANGES = [
   'set k v', 'del k', 'expire k 1', 'getdel k', 'getex k', 'lpush l v', 'sort k', 'georadius k 0 0 1 m', 'eval "return 1" 0', 'evalsha x 0', 'fcall f 0', 'publish c m', 'spublish c m', 'flushall', 'flushdb', 'swapdb 0 1',
   'config set maxmemory 1', 'config rewrite', 'config resetstat', 'cluster setslot 1 stable', 'cluster failover', 'cluster forget x', 'cluster reset', 'cluster meet h 1', 'cluster bumpepoch', 'debug sleep 1', 'shutdown nosave',
-  'replicaof no one', 'slaveof no one', 'failover', 'bgsave', 'save', 'bgrewriteaof', 'client kill id 1', 'client pause 1', 'acl setuser u', 'acl log reset', 'commandlog reset slow', 'cluster migration import 0 1', 'cluster migration cancel all', 'sentinel config set a b', 'slowlog reset', 'latency reset', 'script flush', 'script load x', 'function load x', 'function flush',
+  'replicaof no one', 'slaveof no one', 'failover', 'bgsave', 'save', 'bgrewriteaof', 'client kill id 1', 'client pause 1', 'acl setuser u', 'acl log reset', 'acl log reset\0', 'commandlog reset slow', 'cluster migration import 0 1', 'cluster migration cancel all', 'sentinel config set a b', 'slowlog reset', 'latency reset', 'script flush', 'script load x', 'function load x', 'function flush',
   'migrate h 1 k 0 1', 'restore k 0 x', 'psync ? -1', 'module load x', 'memory purge', 'pfadd p 1', 'xreadgroup group g c streams s >', 'no.such.command',
 ]
 const words = (line: string) => line.split(' ')

@@ -1,10 +1,13 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { ProfileStore } from '../../../src-main/explorer/connect/profile-store.ts'
 import { freePortRow } from '../../support/free-ports.ts'
-import { startSlotscope } from '../../support/program.ts'
+import { slotscope, startSlotscope } from '../../support/program.ts'
 import { startNodes, stopNodes, type TestNode, untilClusterOk } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
@@ -60,6 +63,19 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
     for (const client of clients) client.close()
     await until('it serves again', async () => (await clientAt(proxy.port).ask('SET a 1')) === '+OK')
     expect((await proxy.stop()).outages).toEqual([])
+  })
+
+  it('a saved connection is taken whole or refused, and a read-only one keeps the order of a subscriber’s replies', async () => {
+    const home = mkdtempSync(join(tmpdir(), 'slotscope-proxy-'))
+    onTestFinished(() => rmSync(home, { recursive: true }))
+    const saved = { name: 'guarded', seeds: [{ host: '127.0.0.1', port: node.port }], environment: 'none', readOnly: true, trustsAnnounced: false, natMap: [] } as const
+    new ProfileStore(join(home, 'connections.json')).addAll([saved, { ...saved, name: 'third', db: 3 }])
+    const env = { SLOTSCOPE_HOME: home }
+    const refusalOf = async (...args: string[]): Promise<string> => (await slotscope(['proxy', '--port', '0', '--connection', ...args], { env })).stderr
+    expect([await refusalOf('third'), await refusalOf('guarded', '--tls')]).toEqual([expect.stringContaining('saved with database 3'), expect.stringContaining('its own settings for TLS')])
+    const client = clientAt((await proxyFor('recording', ['--connection', 'guarded'], env)).port)
+    await client.say('SUBSCRIBE news', 'UNSUBSCRIBE')
+    expect(await client.say('EXISTS none', 'DEL none', 'PING')).toEqual([':0', expect.stringContaining('DEL was not sent'), '+PONG'])
   })
 
   it('SCAN has cursors of 64 bits, also where the server uses all of them', async () => {

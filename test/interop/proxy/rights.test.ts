@@ -5,7 +5,7 @@ import { makeCertificates } from '../../support/certificates.ts'
 import { freePorts } from '../../support/free-ports.ts'
 import { isMissing, slotscope } from '../../support/program.ts'
 import { startNodes, untilClusterOk } from '../../support/redis-nodes.ts'
-import { isKindMissing, KIND_NAMES } from '../../support/server-kinds.ts'
+import { isKindMissing, KIND_NAMES, type ServerKind } from '../../support/server-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
 import { CLOSED } from './raw-client.ts'
@@ -229,18 +229,32 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
   })
 })
 
-describe.each(['valkey-9', 'redis-8.8'] as const)('a node of %s that takes a certificate for a login', (kind) => {
-  it.skipIf(isKindMissing(kind, 'certificates as logins') || isMissing('openssl', 'certificates as logins'))('does not take that of the proxy for its clients', async () => {
+describe.skipIf(isMissing('openssl', 'certificates as logins'))('a node that asks for a certificate', () => {
+  async function start(kind: ServerKind, ...more: string[]): Promise<string[]> {
     const files = makeCertificates()
     onTestFinished(() => files.remove())
     const [tlsPort] = await freePorts(1)
-    const tls = ['--tls-port', String(tlsPort), '--tls-cluster', 'yes', '--tls-cert-file', files.certFile, '--tls-key-file', files.keyFile, '--tls-ca-cert-file', files.caFile, '--tls-auth-clients-user', 'CN']
+    const tls = ['--tls-port', String(tlsPort), '--tls-cluster', 'yes', '--tls-cert-file', files.certFile, '--tls-key-file', files.keyFile, '--tls-ca-cert-file', files.caFile, ...more]
     const node = (await startNodes(kind, 1, ['--cluster-enabled', 'yes', '--save', '', '--user', 'client', 'on', '>pw', '~*', '+@all', ...tls]))[0]!
     onTestFinished(() => node.stop())
-    await node.call('cluster', 'addslotsrange', 0, 16383)
+    await node.call('cluster', 'addslots', ...Array.from({ length: 16384 }, (_, slot) => slot))
     await untilClusterOk([node])
     await node.call('config', 'set', 'requirepass', 'secret')
-    const toNode = ['--tls', '--cacert', files.caFile, '--cert', files.clientCertFile, '--key', files.clientKeyFile, `127.0.0.1:${tlsPort}`]
+    return ['--tls', '--cacert', files.caFile, '--cert', files.clientCertFile, '--key', files.clientKeyFile, `127.0.0.1:${tlsPort}`]
+  }
+
+  it.skipIf(isKindMissing('redis-6.2', 'certificates as logins'))('lets clients log in although it wants a login for RESET', async () => {
+    const toNode = await start('redis-6.2')
+    for (const mode of MODES) expect(await clientAt((await proxyFor(mode, toNode, { REDISCLI_AUTH: 'secret' })).port).say('GET a', 'AUTH secret', 'GET a')).toEqual([refused('NOAUTH'), '+OK', '$-1'])
+  })
+
+  it.skipIf(isKindMissing('valkey-9', 'certificates as logins'))('serves no client if it takes that of the proxy for a login and has no RESET', async () => {
+    const toNode = await start('valkey-9', '--tls-auth-clients-user', 'CN', '--rename-command', 'reset', 'hidden')
+    for (const mode of MODES) expect(await clientAt((await proxyFor(mode, toNode)).port).ask('GET a')).toContain('has no RESET')
+  })
+
+  it.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'certificates as logins')))('does not take that of the proxy for its clients: %s', async (kind) => {
+    const toNode = await start(kind, '--tls-auth-clients-user', 'CN')
     for (const mode of MODES) {
       expect(await clientAt((await proxyFor(mode, toNode)).port).say('GET a', 'AUTH secret', 'ACL WHOAMI')).toEqual([refused('NOAUTH'), '+OK', '$7\r\ndefault'])
       expect(await clientAt((await proxyFor(mode, ['--lend-login', ...toNode])).port).ask('ACL WHOAMI')).toBe('$6\r\nclient')

@@ -4,7 +4,7 @@ import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { clientAt, proxyFor } from './proxy-lab.ts'
-import { LATE } from './raw-client.ts'
+import { CLOSED, LATE } from './raw-client.ts'
 
 /* A client that gives up on a command need not close. The keys a, b and c are on the third, the first and the second primary. */
 
@@ -58,6 +58,44 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await delay(200)
     expect(await writer.ask('SET c new')).toBe('+OK')
     expect([new Set((await loader.read(count + 1)).slice(0, count)), await writer.ask('GET c')]).toEqual([new Set(['+OK']), '$3\r\nnew'])
+  })
+
+  it('tells the members of one key apart in a long pipeline', async () => {
+    const { connect } = await start(0)
+    const [loader, writer] = [connect(), connect()]
+    const count = 5000
+    loader.write(...Array.from({ length: count }, (_, at) => [`SET a ${at}`, `ZADD c NX ${at} user${at}`]).flat(), 'ZADD c 1 shared')
+    await until('it is under way', () => loader.replies.length > 100)
+    await delay(150)
+    expect(await writer.ask('ZADD c 2 shared')).toMatch(/^:/)
+    expect([new Set((await loader.read(2 * count + 1)).slice(0, -1)), await writer.ask('ZSCORE c shared')]).toEqual([new Set(['+OK', ':1']), '$1\r\n2'])
+  })
+
+  it('runs SORT with STORE before a later write to its destination, while their slot moves', async () => {
+    const { nodes, connect } = await start(0)
+    const [from, to] = [nodes[0]!, nodes[1]!]
+    const ids = await Promise.all([from, to].map((node) => node.text('cluster', 'myid')))
+    const move = (key: string): Promise<unknown> => from.call('migrate', '127.0.0.1', to.port, key, 0, 5000)
+    await Promise.all([from.call('rpush', '{b}src', 2, 1), from.call('rpush', '{b}dst', 'old'), to.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
+    await from.call('cluster', 'setslot', 3300, 'migrating', ids[1]!)
+    await move('{b}src')
+    const replies = connect().say('SORT {b}src STORE {b}dst', 'RPUSH {b}dst last')
+    await delay(300)
+    await move('{b}dst')
+    for (const node of [to, from]) await node.call('cluster', 'setslot', 3300, 'node', ids[1]!)
+    expect([await replies, await to.call('lrange', '{b}dst', 0, -1)]).toEqual([[':2', ':3'], ['1', '2', 'last']])
+  })
+
+  it('runs nothing alone that follows a MULTI or WATCH which a full node has turned away', async () => {
+    const { nodes, connect } = await start(0)
+    const fill = (at: number): Promise<unknown> => nodes[at]!.call('config', 'set', 'maxclients', 1)
+    const linked = connect()
+    await linked.ask('GET a')
+    await fill(0)
+    expect(await connect().say('MULTI', 'INCR a', 'EXEC')).toEqual(['+OK', '+QUEUED', '*1\r\n:1'])
+    expect(await linked.say('WATCH b', 'MULTI', 'INCR a', 'EXEC')).toEqual([expect.stringContaining('max number'), '+OK', '+QUEUED', '*-1'])
+    await Promise.all([fill(1), fill(2)])
+    expect([await connect().say('MULTI', 'INCR a'), await nodes[2]!.call('get', 'a')]).toEqual([[expect.stringContaining('max number'), CLOSED], '1'])
   })
 
   it('ends a FLUSHALL that waits for a shard once others have written', async () => {

@@ -1,0 +1,38 @@
+import type { Bytes } from '../../engine/bytes.ts'
+import { type CommandFacts, isScript } from '../command-facts.ts'
+
+/**
+ * What a command does to its keys. `replace`: it sets or removes the value, whatever that was. `element`: it does so with some fields or members.
+ * `add`: it adds to the value, takes from it, or depends on it, so that among such commands any order keeps what each has done.
+ */
+export type ChangeKind = 'replace' | 'expire' | 'element' | 'add'
+
+export interface Change {
+  readonly kind: ChangeKind
+  readonly keys: readonly Bytes[]
+  /** Fields or members. */
+  readonly elements: readonly Bytes[]
+}
+
+const ADDING = /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|xadd|pfadd|append|h?setnx|b?([lrsz]m?pop(min|max|lpush)?|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
+const EXPIRING = /^p?expire(at)?$/
+const ZADD_OPTION = /^([nx]x|[gl]t|ch|incr)$/i
+const NONE: readonly Bytes[] = []
+
+export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
+  const elements = elementsOf(name, args)
+  if (elements !== undefined) return { kind: 'element', keys, elements }
+  const kind = ADDING.test(name) || isScript(name) ? 'add' : EXPIRING.test(name) ? 'expire' : 'replace'
+  // Where only the server can tell the keys, as of ZUNIONSTORE before Redis 7, any argument may be one.
+  return { kind, keys: name === 'sort' ? keys.slice(1) : hasKeys && keys.length === 0 ? args.slice(1) : keys, elements: NONE }
+}
+
+function elementsOf(name: string, args: readonly Bytes[]): Bytes[] | undefined {
+  const everyOther = (first: number): Bytes[] => args.filter((_, at) => at >= first && (at - first) % 2 === 0)
+  switch (name) {
+    case 'hset': case 'hmset': return everyOther(2)
+    case 'zadd': return everyOther(1 + args.findIndex((word, at) => at >= 2 && !ZADD_OPTION.test(word)))
+    case 'hdel': case 'sadd': case 'srem': case 'zrem': return args.slice(2)
+    default: return undefined
+  }
+}
