@@ -5,10 +5,11 @@ import { isMissingFile, profilesText, readProfiles } from './profile-text.ts'
 import type { ConnectionProfile, SavedProfile } from './profile.ts'
 import { textOfFile } from '../user-text.ts'
 
-/** The user's saved connections, in a file in the app's data folder. The file holds no secrets. */
+/** The user's saved connections, in a file in the app's data folder. The file holds no secrets. Other processes write it too, so it is read for each use. */
 export class ProfileStore {
   readonly #file: string
-  #profiles: readonly SavedProfile[] | undefined
+  /** What the file held when it was last read. An entry without an id keeps the one that it got for as long as the text is the same. */
+  #known: { readonly text: string; readonly profiles: readonly SavedProfile[]; readonly skippedCount: number } | undefined
 
   constructor(file: string) {
     this.#file = file
@@ -16,8 +17,12 @@ export class ProfileStore {
 
   /** All profiles, in the order they were first saved. @throws Error when the file cannot be read, rather than returning an empty list */
   list(): readonly SavedProfile[] {
-    this.#profiles ??= this.#read()
-    return this.#profiles
+    const text = this.#read()
+    if (text !== this.#known?.text) {
+      const { profiles, skippedCount } = readProfiles(text)
+      this.#known = { text, skippedCount, profiles: profiles.map((profile) => ({ ...profile, profileId: profile.profileId ?? randomUUID() })) }
+    }
+    return this.#known.profiles
   }
 
   get(profileId: string): SavedProfile | undefined {
@@ -44,23 +49,21 @@ export class ProfileStore {
     this.#write(this.list().filter((profile) => profile.profileId !== profileId))
   }
 
-  #read(): readonly SavedProfile[] {
-    let bytes: Buffer
+  #read(): string {
     try {
-      bytes = readFileSync(this.#file)
+      return textOfFile(readFileSync(this.#file))
     } catch (error) {
-      if (isMissingFile(error)) return []
+      if (isMissingFile(error)) return profilesText([])
       throw error
     }
-    return readProfiles(textOfFile(bytes)).profiles.map((profile) => ({ ...profile, profileId: profile.profileId ?? randomUUID() }))
   }
 
-  /** Writes a new file and renames it over the old one, so that a crash leaves one of the two intact. */
+  /** Writes a new file and renames it over the old one, so that a crash leaves one of the two intact. A file with entries that can't be read is kept beside it. */
   #write(profiles: readonly SavedProfile[]): void {
     mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 })
-    const beside = `${this.#file}.new`
+    if (this.#known!.skippedCount > 0) writeFileSync(`${this.#file}.${Date.now()}.unread`, this.#known!.text, { mode: 0o600 })
+    const beside = `${this.#file}.${process.pid}.new`
     writeFileSync(beside, profilesText(profiles), { mode: 0o600 })
     renameSync(beside, this.#file)
-    this.#profiles = profiles
   }
 }

@@ -64,7 +64,7 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
     sentinelUsername: textOf(fields['sentinelUsername'], 512),
     environment: ENVIRONMENTS.find((one) => one === asciiLower(asciiTrim(textOf(fields['environment'], 60) ?? ''))) ?? 'none',
     color: typeof color === 'number' && Number.isInteger(color) && color >= 0 && color < 14 ? color : undefined,
-    readOnly: fields['readOnly'] === true,
+    readOnly: isOn(fields['readOnly']),
     trustsAnnounced: fields['trustsAnnounced'] === true,
     tls: tlsOf(fields['tls']),
     tunnel: tunnelOf(fields['tunnel']),
@@ -80,8 +80,13 @@ function keyspaceOf(fields: Fields): Pick<ConnectionProfile, 'db' | 'sentinelGro
   return { db: Number(db) || undefined, sentinelGroup }
 }
 
+/** For a switch that protects: what somebody has typed there counts, unless it clearly says no. */
+function isOn(value: unknown): boolean {
+  return ![undefined, null, false, 0, '', 'false', 'no'].includes(value as never)
+}
+
 function tlsOf(value: unknown): TlsProfile | undefined {
-  const fields = fieldsOf(value)
+  const fields = fieldsOf(value) ?? (isOn(value) ? {} : undefined)
   if (fields === undefined) return undefined
   return {
     caFile: textOf(fields['caFile'], 4096),

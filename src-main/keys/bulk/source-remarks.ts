@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { sameAddress } from '../../explorer/address.ts'
 import { readDatabases } from '../../explorer/reach/databases.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
@@ -20,17 +21,18 @@ const MOST_FREEING_POLLS = 20
 export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
   const [remarkOnSource] = await Promise.all([watchSource(job), job.reader.primaryCheck.meetPrimaries()])
   const scanned = await job.scan(filter, onKeys)
-  const unchecked = await remarkOnSource()
+  const checked = await remarkOnSource()
+  const unchecked = scanned.shards.map(({ node }) => node).filter((node) => !checked.some((each) => sameAddress(each, node)))
   job.remarkOnMoves(scanned)
   await job.remarkOnShakenNodes(job.reader, 'This primary failed or was replaced while it was read, so keys that it lost then are missing.')
   if (job.isFlawless) for (const node of unchecked) job.remark({ text: 'This server did not answer before or after it was read, so it could not be checked whether it lost keys meanwhile.', node, isGap: true })
 }
 
-/** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after, which gives the primaries that could not be checked. */
+/** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after, which gives the primaries that were checked. One that has come meanwhile is not. */
 async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
   const { source } = job.options
-  const unchecked = new Set(source.primaries)
-  const states = (await Promise.all([...unchecked].map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
+  const checked: NodeLabel[] = []
+  const states = (await Promise.all(source.primaries.map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
   return async () => {
     for (const node of source.primaries) {
       if (source.keyspace.fromReplica === true && node.role === 'replica') job.remark({ text: 'This replica was read in place of its primary, so the latest writes may be missing.', node, isGap: false })
@@ -40,11 +42,11 @@ async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
       // A node that no longer answers is reported as one that has failed.
       const now = source.staysPrimary(before.node) ? await stateAfter(source, before) : undefined
       if (now === undefined) return
-      unchecked.delete(before.node)
+      checked.push(before.node)
       for (const text of [...replicaGaps(before, now), ...losses(before, now), ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
     }))
     await remarkOnOtherDatabases(job)
-    return [...unchecked].filter((node) => source.staysPrimary(node))
+    return checked
   }
 }
 

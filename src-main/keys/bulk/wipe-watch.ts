@@ -1,3 +1,4 @@
+import { sameAddress } from '../../explorer/address.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { Job } from './job.ts'
 import { hasOtherHistory, type SourceState, stateAt, wipesBetween } from './source-state.ts'
@@ -29,9 +30,9 @@ function whyExchanged(wipes: readonly string[]): string | undefined {
 /** Notices commands that empty or exchange the database that a job writes to. */
 export class WipeWatch {
   readonly #job: Job
-  readonly #before: readonly SourceState[]
+  readonly #before: SourceState[]
 
-  private constructor(job: Job, before: readonly SourceState[]) {
+  private constructor(job: Job, before: SourceState[]) {
     this.#job = job
     this.#before = before
   }
@@ -39,12 +40,13 @@ export class WipeWatch {
   static async begin(job: Job): Promise<WipeWatch> {
     const { reach } = job.writer
     const states = await Promise.all(reach.primaries.map((node) => stateAt(reach, node)))
-    return new WipeWatch(job, states.flatMap((state) => (state?.callCounts === undefined ? [] : [state])))
+    return new WipeWatch(job, states.flatMap((state) => (state ?? [])))
   }
 
   /** After SWAPDB or REPLICAOF the same socket leads to other keys. Clusters don't have these commands. */
   async stopIfSwapped(): Promise<void> {
     if (this.#job.writer.reach.topology.kind === 'cluster') return
+    await this.#meetSuccessor()
     const why = whyExchanged((await this.#wipes()).map(({ name }) => name))
     if (why !== undefined) this.#job.abort(why)
   }
@@ -53,11 +55,19 @@ export class WipeWatch {
     for (const { name, node } of await this.#wipes()) this.#job.remark({ text: `${name} ran on this server during the job, so what was written may be lost.`, node, isGap: true })
   }
 
+  /** Nobody has seen a promoted replica's counters before, so any SWAPDB among them may have come since the confirmation. */
+  async #meetSuccessor(): Promise<void> {
+    const { reach } = this.#job.writer
+    const node = reach.primaries.find((primary) => !this.#before.some((known) => sameAddress(known.node, primary)))
+    const state = node && (await stateAt(reach, node))
+    if (state !== undefined) this.#before.push({ ...state, callCounts: state.callCounts && new Map([...state.callCounts, ['swapdb', 0]]) })
+  }
+
   /** A node that no longer answers is reported as one that has failed. */
   async #wipes(): Promise<{ readonly name: string; readonly node: SourceState['node'] }[]> {
     const { reach } = this.#job.writer
     const found = await Promise.all(this.#before.map(async (before) => {
-      const now = !this.#job.isHalted() && reach.staysPrimary(before.node) ? await stateAt(reach, before.node) : undefined
+      const now = before.callCounts !== undefined && !this.#job.isHalted() && reach.staysPrimary(before.node) ? await stateAt(reach, before.node) : undefined
       return now === undefined ? [] : wipesBetween(before, now).map((name) => ({ name, node: before.node }))
     }))
     return found.flat()

@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { ProfileStore } from '../../../src-main/explorer/connect/profile-store.ts'
 import { exportText, readProfiles } from '../../../src-main/explorer/connect/profile-text.ts'
@@ -23,6 +23,25 @@ const full = profileFor(7000, {
 })
 
 describe('saved connections', () => {
+  it('keep what another process has saved meanwhile', () => {
+    const [one, other] = [new ProfileStore(file), new ProfileStore(file)]
+    const { profileId } = one.save({ ...full, readOnly: false })
+    other.list()
+    one.save(full, profileId)
+    other.save({ ...full, name: 'Second' })
+    expect(one.list().map(({ name, readOnly }) => [name, readOnly])).toEqual([['Orders', true], ['Second', true]])
+  })
+
+  it('stay read-only after an edit by hand, and lose no entry that can’t be read', () => {
+    const text = JSON.stringify({ slotscopeConnections: 1, connections: [{ ...full, readOnly: 'true' }, { name: 'Typo', seeds: [{ host: 'a', port: 'x' }] }] })
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(file, text)
+    const store = new ProfileStore(file)
+    store.save(full)
+    const kept = readdirSync(dirname(file)).filter((name) => name.endsWith('.unread'))
+    expect([store.list()[0]!.readOnly, kept.map((name) => readFileSync(join(dirname(file), name), 'utf8'))]).toEqual([true, [text]])
+  })
+
   it('are there again for the next process, in a file that only its user can read', () => {
     const saved = new ProfileStore(file).save(full)
     expect(new ProfileStore(file).get(saved.profileId)).toEqual(saved)
@@ -43,11 +62,11 @@ describe('saved connections', () => {
     const store = new ProfileStore(file)
     store.save(full)
     const before = readFileSync(file, 'utf8')
-    mkdirSync(`${file}.new`)
+    mkdirSync(`${file}.${process.pid}.new`)
     expect(() => store.save(profileFor(7001))).toThrow()
     expect(readFileSync(file, 'utf8')).toBe(before)
     expect(store.list()).toHaveLength(1)
-    rmSync(`${file}.new`, { recursive: true })
+    rmSync(`${file}.${process.pid}.new`, { recursive: true })
   })
 
   it('that cannot be read are an error, not an empty list that would be written over them', () => {
@@ -75,7 +94,7 @@ describe('exchanging connections', () => {
     const { profiles, skippedCount } = readProfiles(JSON.stringify({ slotscopeConnections: 1, connections: rows }))
     expect(skippedCount).toBe(6)
     expect(profiles).toHaveLength(1)
-    expect(profiles[0]).toMatchObject({ environment: 'none', color: undefined, natMap: [], tls: undefined })
+    expect(profiles[0]).toMatchObject({ environment: 'none', color: undefined, natMap: [], tls: { skipVerify: false } })
     expect(JSON.stringify(profiles)).not.toContain('secret')
   })
 

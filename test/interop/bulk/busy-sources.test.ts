@@ -95,6 +95,20 @@ describe.skipIf(isKindMissing('valkey-9', WHAT))('in a cluster', () => {
     expect(Number(/cmdstat_scan:calls=(\d+)/.exec(await nodes[1]!.text('info', 'commandstats'))![1])).toBe(2)
   })
 
+  it('an export is incomplete if it has read a primary that it had not seen at its start', async () => {
+    const cluster = await TribCluster.start('valkey-9', { primaries: 3, spare: 1 })
+    onTestFinished(() => cluster.stop())
+    const { nodes, ids } = cluster
+    expect((await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--yes')).code).toBe(0)
+    const id = await lab.connect(nodes[0]!.port)
+    await lab.client(nodes[0]!.port).mset(Array.from({ length: 5000 }, (_, at) => [`{f}${at}`, 'v']).flat())
+    const jobId = await lab.start(id, { kind: 'export', filter: { pattern: '' }, format: 'jsonl', path: `${lab.home}/grown.jsonl` }, 'normal')
+    await until('it is under way', async () => (await lab.report(jobId)).total.done > 0)
+    await nodes[3]!.call('cluster', 'setslot', 3300, 'importing', ids[0]!)
+    for (const node of nodes.toReversed()) await node.call('cluster', 'setslot', 3300, 'node', ids[3]!)
+    expect(verdictOf(await lab.ended(jobId))).toEqual(['incomplete', expect.stringMatching(/did not answer before|Slots were moving/)])
+  })
+
   it('a rename into another slot keeps the key until a replica has the copy', async () => {
     const { nodes } = await start()
     const connectionId = await lab.connect(nodes[0]!.port)

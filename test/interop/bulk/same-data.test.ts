@@ -4,7 +4,7 @@ import type { TestNode } from '../../support/redis-nodes.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { type Relay, startRelay } from '../../support/tcp-relay.ts'
 import { until } from '../../support/until.ts'
-import { askSentinel, failOver, fillDatabase, keyCounts, KeyspaceServers, PASSWORDS } from '../keyspaces/keyspace-lab.ts'
+import { askOnce, askSentinel, failOver, fillDatabase, keyCounts, KeyspaceServers, PASSWORDS } from '../keyspaces/keyspace-lab.ts'
 import { BulkLab, verdictOf } from './bulk-lab.ts'
 
 const KIND = 'redis-8.8'
@@ -118,6 +118,21 @@ describe.skipIf(isKindMissing(KIND, 'jobs whose servers are exchanged'))('a job 
     const id = await lab.connect(port, LOGINS)
     await whilePaused(primary, id, () => failOver(port, 'shop', replica).then(() => leadsTo(id, replica)))
     expect(await keyCounts(replica)).toEqual({})
+  })
+
+  it('when databases are swapped on the replica that has taken over', async () => {
+    const primary = await filled(servers.locked(), 5000)
+    await fillDatabase(primary, 1, 'k-other:', 5000)
+    const replica = await servers.locked(primary)
+    const port = await servers.sentinel({ shop: primary })
+    await until('the sentinel knows the replica', async () => String(await askSentinel(port, 'replicas', 'shop')).includes('master-link-status,ok'))
+    const id = await lab.connect(port, LOGINS)
+    const job = await whilePaused(primary, id, async () => {
+      await failOver(port, 'shop', replica)
+      await askOnce(replica.port, PASSWORDS.servers, 'swapdb', '0', '1')
+      await leadsTo(id, replica)
+    })
+    expect([verdictOf(job), (await keyCounts(replica))[0]]).toEqual([incompleteFor('SWAPDB ran'), 5000])
   })
 
   it('when databases are swapped', async () => {

@@ -69,7 +69,7 @@ export async function shareServersPassword(sentinelPort: number): Promise<void> 
 }
 
 /** On a connection of its own, since a failover ends all others. */
-function askOnce(port: number, password: string, name: string, ...args: string[]): Promise<unknown> {
+export function askOnce(port: number, password: string, name: string, ...args: string[]): Promise<unknown> {
   const client = new Redis({ port, host: '127.0.0.1', username: 'default', password, retryStrategy: () => null, enableReadyCheck: false }).on('error', () => undefined)
   return client.call(name, ...args).finally(() => client.disconnect())
 }
