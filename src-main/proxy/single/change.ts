@@ -22,9 +22,14 @@ const NONE: readonly Bytes[] = []
 export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
   const elements = elementsOf(name, args)
   if (elements !== undefined) return { kind: 'element', keys, elements }
-  const kind = ADDING.test(name) || isScript(name) ? 'add' : EXPIRING.test(name) ? 'expire' : 'replace'
+  const kind = ADDING.test(name) || isScript(name) ? 'add' : EXPIRING.test(name) && !hasPassed(name, Number(args[2])) ? 'expire' : 'replace'
   // Where only the server can tell the keys, as of ZUNIONSTORE before Redis 7, any argument may be one.
   return { kind, keys: name === 'sort' ? keys.slice(1) : hasKeys && keys.length === 0 ? args.slice(1) : keys, elements: NONE }
+}
+
+/** Such an expiry deletes the key. */
+function hasPassed(name: string, time: number): boolean {
+  return time <= (name === 'expireat' ? Date.now() / 1000 : name === 'pexpireat' ? Date.now() : 0)
 }
 
 function elementsOf(name: string, args: readonly Bytes[]): Bytes[] | undefined {

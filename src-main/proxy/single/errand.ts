@@ -25,6 +25,8 @@ const QUICK_HOPS = 3
 const PASSING = /^-(TRYAGAIN|CLUSTERDOWN|LOADING|MASTERDOWN|UNBLOCKED force)/
 /** The same in the servers' own words. A script may return any error after it has written. */
 const PASSING_BEFORE_SCRIPT = /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
+/** Any other error may come from a script that has written. */
+const BEFORE_SCRIPT = /^-(NOAUTH|NOPERM|NOSCRIPT|CROSSSLOT|TRYAGAIN|BUSY|ERR (max number|Error compiling|Function not found))/
 const NONE = [] as const
 const IGNORED: Waiter = { onReply: () => undefined, onLost: () => undefined }
 
@@ -134,7 +136,8 @@ export class Errand implements Attempt, Waiter {
     // A command that has been blocked for a while was being served.
     if (this.command.mayBlock && performance.now() - this.sentAtMs > SAME_OUTAGE_MS) this.#failedAtMs = undefined
     if (isError(reply)) this.#failedAtMs ??= performance.now()
-    else this.#noteSuccess()
+    else sender.port.hasLogin = true
+    if (!isError(reply) || (isScript(this.command.name) && this.reply !== undefined && !BEFORE_SCRIPT.test(reply))) this.#noteRun()
     sender.parts.recorder.hop(this, reply, performance.now())
     this.#endAttempt()
   }
@@ -244,9 +247,10 @@ export class Errand implements Attempt, Waiter {
     return performance.now() - this.#failedAtMs!
   }
 
-  #noteSuccess(): void {
-    this.sender.port.hasLogin = true
-    if (this.#write !== undefined) this.sender.parts.writeOrder.noteRun(this.#write)
+  /** A command that was blocked has written only now. Its own client's next commands must not count as earlier, though. */
+  #noteRun(): void {
+    const { parts, port } = this.sender
+    if (this.#write !== undefined) parts.writeOrder.noteRun(this.#write, this.command.mayBlock && !port.hasBacklog ? performance.now() : this.arrivedAtMs)
   }
 
   #givesUp(): boolean {

@@ -1,12 +1,14 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
+import { slotOfKeys } from '../../explorer/redirect.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { sizeBytesOf } from '../client/memory-budget.ts'
 import type { Session } from '../client/session.ts'
 import { type CommandFacts, isScript } from '../command-facts.ts'
 import { userOf } from '../greeting.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
-import { arrayReply, bulkReply, errorReply, failureReply, isError, OK } from '../replies.ts'
+import { elementsOf } from '../reply-cutter.ts'
+import { arrayReply, bulkReply, bytesOf, errorReply, failureReply, isError, OK } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
 import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
@@ -203,7 +205,9 @@ export class SingleSession implements Session {
     const slot = keySlot(command.args[1] ?? '')
     const keys = map.commands.has(command.args) ? '' : await this.#courier.probe(['COMMAND', 'GETKEYS', ...command.args], slot)
     if (isError(keys) && keys.includes('has no key arguments')) return notAvailable(command)
-    return this.#courier.errand({ ...command, mayBlock: false }, map.ownerOf(slot)).finish()
+    const named = keys[0] === '*' ? elementsOf(keys).map(bytesOf) : []
+    const found = named.length === 0 ? { hasKeys: true } : { hasKeys: true, keys: named, slot: slotOfKeys(named) }
+    return this.#courier.errand({ ...command, ...found, mayBlock: false }, map.ownerOf(slot)).finish()
   }
 
   async #runWhileListening({ name, args }: CommandFacts): Promise<Bytes> {

@@ -179,6 +179,9 @@ export class Transaction {
     if (this.#lacksWatch) return changed
     if (watch === undefined) return errand.finish()
     if (this.#watches.some(({ link }) => link !== watch.link || !link!.isUsable)) return changed
+    // ASK has said only where the watched keys are. Another one may still be at the node that gives the slot away.
+    const watched = new Set(watch.asking ? this.#watches.flatMap((each) => each.command.keys) : [])
+    if (watch.asking && !command.keys.every((key) => watched.has(key))) return changed
     errand.asking = watch.asking
     await errand.attempt()
     const mayHaveRun = typeof errand.outcome === 'object' && errand.outcome.wasSent

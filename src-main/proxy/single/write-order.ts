@@ -68,7 +68,7 @@ export class WriteOrder {
   }
 
   /** For a write that a node has run. One that it has refused, as for lack of rights, affects no other client. */
-  noteRun({ changes, isFlush, arrivedAtMs }: Write): void {
+  noteRun({ changes, isFlush }: Write, arrivedAtMs: number): void {
     if (isFlush) this.#later.noteAll(arrivedAtMs)
     for (const { kind, keys, elements } of changes) {
       for (const key of keys) this.#later.note(KINDS[kind], key, arrivedAtMs)
@@ -119,9 +119,9 @@ function isAfter(one: Write, other: Write): boolean {
   return one.arrivedAtMs - other.arrivedAtMs > CONCURRENT_MS
 }
 
-/** FLUSHALL goes to each primary by itself. */
+/** FLUSHALL goes to each primary by itself, and of some commands only a node knows the slot. */
 function mayMeet(one: Write, other: Write): boolean {
-  return (!one.isFlush && !other.isFlush) || one.node === other.node
+  return (slotOf(one) !== WHOLE_NODE && slotOf(other) !== WHOLE_NODE) || one.node === other.node
 }
 
 /** @param others of one client */

@@ -86,6 +86,49 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     expect([await replies, await to.call('lrange', '{b}dst', 0, -1)]).toEqual([[':2', ':3'], ['1', '2', 'last']])
   })
 
+  it('takes no key of a transaction to the new node of a slot because a watched one is there', async () => {
+    const { nodes, connect } = await start(0)
+    const [from, to] = [nodes[0]!, nodes[1]!]
+    const ids = await Promise.all([from, to].map((node) => node.text('cluster', 'myid')))
+    await Promise.all([from.call('set', '{b}balance', 100), to.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
+    await from.call('cluster', 'setslot', 3300, 'migrating', ids[1]!)
+    const client = connect()
+    expect([(await client.say('WATCH {b}frozen', 'MULTI', 'INCR {b}balance', 'EXEC'))[3], await to.call('dbsize')]).toEqual(['*-1', 0])
+    expect((await client.say('WATCH {b}new', 'MULTI', 'INCR {b}new', 'EXEC'))[3]).toBe('*1\r\n:1')
+  })
+
+  it('counts what a blocked command, a failing script and an expiry of 0 have done as later writes', async () => {
+    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { child } = nodes[2]!.process
+    onTestFinished(() => void child.kill('SIGCONT'))
+    const [worker, held, other] = [connect(), connect(), connect()]
+    await other.ask('HSET {c}session user 1')
+    expect(await worker.ask('BLMOVE {c}jobs {c}work LEFT LEFT 0', 200)).toBe(LATE)
+    child.kill('SIGSTOP')
+    held.write('GET a', 'DEL {c}work', 'SET c old', 'HSET {c}session seen 1')
+    await delay(500)
+    await other.say('RPUSH {c}jobs job', ['EVAL', 'redis.call("SET", KEYS[1], "new") return redis.error_reply("LIMIT")', '1', 'c'], 'EXPIRE {c}session 0')
+    await worker.read(1)
+    child.kill('SIGCONT')
+    await held.read(4)
+    expect(await other.say('LLEN {c}work', 'GET c', 'EXISTS {c}session')).toEqual([':1', '$3\r\nnew', ':0'])
+  })
+
+  it.skipIf(isKindMissing('valkey-9', 'a proxy before two versions'))('keeps the order of a command that only a newer node knows', async () => {
+    const cluster = await TribCluster.start(['redis-7.2', 'valkey-9', 'redis-7.2'], { primaries: 3, extra: ['--cluster-node-timeout', '60000'] })
+    onTestFinished(() => cluster.stop())
+    const { port } = await proxyFor('single', [cluster.address(0)])
+    const [held, other, { child }] = [clientAt(port), clientAt(port), cluster.nodes[2]!.process]
+    onTestFinished(() => void child.kill('SIGCONT'))
+    child.kill('SIGSTOP')
+    held.write('GET a', 'HSET c f old')
+    await delay(500)
+    expect(await other.ask('HSETEX c FIELDS 1 f new')).toBe(':1')
+    child.kill('SIGCONT')
+    await held.read(2)
+    expect(await other.ask('HGET c f')).toBe('$3\r\nnew')
+  })
+
   it('runs nothing alone that follows a MULTI or WATCH which a full node has turned away', async () => {
     const { nodes, connect } = await start(0)
     const fill = (at: number): Promise<unknown> => nodes[at]!.call('config', 'set', 'maxclients', 1)
