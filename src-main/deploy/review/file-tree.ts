@@ -86,6 +86,10 @@ export class FileTree {
   readonly missed = new Set<string>()
   /** The paths and patterns that a script removes, or may remove. */
   readonly removed: string[] = []
+  /** The files that a script writes, or may write. */
+  readonly written = new Set<string>()
+  /** The paths at which a mount lets a script's change fail. */
+  readonly refused = new Set<string>()
   writeCount = 0
   hasWrittenOutsideMounts = false
   readonly #mounts: readonly Mount[]
@@ -132,8 +136,21 @@ export class FileTree {
     return store.folders.has(stored) || (mount?.target === path && store.find(stored) === undefined) || this.#mounts.some(({ target }) => target !== path && isWithin(target, path))
   }
 
+  /** Notes a change that a read-only mount refuses. @param isReplaced whether the path is removed or renamed over, which no mount point can be */
+  change(path: string, isReplaced = false): void {
+    const { mount } = this.locate(path)
+    if (mount?.isReadOnly === true || (isReplaced && mount?.target === path)) this.refused.add(path)
+  }
+
+  /** The same for a folder with all that is mounted in it. */
+  changeWithin(folder: string): void {
+    for (const path of [folder, ...this.#mounts.map(({ target }) => target).filter((target) => isWithin(target, folder))]) this.change(path)
+  }
+
   write(path: string, text: string): void {
     const { store, path: stored } = this.locate(path)
+    this.change(path)
+    this.written.add(path)
     this.writeCount++
     this.hasWrittenOutsideMounts ||= store === this.own
     store.put(stored, { ...store.files.get(store.find(stored) ?? ''), text })
@@ -141,12 +158,14 @@ export class FileTree {
 
   remove(path: string, isCertain: boolean): void {
     const { store, path: stored } = this.locate(path)
+    this.change(path, true)
     this.removed.push(path)
     if (isCertain) store.files.delete(stored)
   }
 
   addFolder(path: string): void {
     const { store, path: stored } = this.locate(path)
+    if (!this.hasFolder(path) && store.lacks(stored)) this.change(path)
     store.addFolder(stored)
   }
 
@@ -160,6 +179,8 @@ export class FileTree {
   copy(from: FileTree, source: string, target: string): void {
     const { store, path } = this.locate(target)
     const file = from.read(source)
+    this.change(target)
+    this.written.add(target)
     this.writeCount++
     this.hasWrittenOutsideMounts ||= store === this.own
     if (file !== undefined) return store.put(path, file)

@@ -46,6 +46,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'not-confirmed': () => 'The create command asks for "yes", and nobody can type it there. Add --cluster-yes.',
   'meet-unreachable': (address) => `The create command tells all nodes to meet at ${address}, where they do not reach that node's bus. It will wait for ever.`,
   'unknown-primary': (address) => `The primary is said to be at ${address}, but no server of these files is reached there.`,
+  'replica-cycle': () => 'These servers are replicas of each other, so none is a primary and all refuse writes. Remove replicaof from one.',
   'foreign-snapshot': (versions) => `The replica cannot load its primary's snapshot (${versions}), so it never syncs. Use one server and version for both.`,
   'sentinel-hostname': (host) => `Sentinel will not start with the name ${host}. Add "sentinel resolve-hostnames yes", or give an IP address.`,
   'sentinel-file': () => 'Sentinel will not start without a configuration file that it can write. Copy the file to a writable place first.',
@@ -96,6 +97,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'old-compose': () => 'Only docker-compose 1 reads a file with its services at the top. Put them under "services:".',
   'no-masterauth-yet': () => 'There is a password but no masterauth. If this node becomes a replica, it cannot log in to its primary.',
   'removes-data': (path) => `A script removes ${path} at the start, so the server may forget its keys or its cluster.`,
+  'named-after-container': (path) => `${path} is named after the container's host name or address. A new container has another, and starts without this file. Use a fixed path.`,
   'old-state': (file) => `${file} of an earlier cluster is among the files. The create command refuses such nodes, and its addresses may be out of date.`,
   'older-replica': () => 'This server is older than one that it may have to copy, and may not be able to read its snapshot. Use one version for all.',
   'mixed-servers': () => 'Redis and Valkey may have to copy each other here. They share a snapshot format only up to Redis 7.2 and Valkey 8.1. Use one of them for all.',
@@ -121,6 +123,8 @@ const UNJUDGED: Wordings<UnjudgedCode> = {
   'unread-part': (part) => `${part} was not followed.`,
   'run-time-step': (step) => `What comes of ${step} depends on the running system.`,
   'script-fails': () => 'As far as it can be read, its command ends with an error. What would come after that was not followed.',
+  'mount-refuses': (path) => `A script changes ${path}, which fails: the mount is read-only, or the path is itself a mount, which sed -i, mv and rm cannot replace. The server may not start, or start without the change. Change a copy.`,
+  'second-start-differs': (what) => `With the files that the first start leaves, the script changes this at the second: ${what}. Whether the server survives a restart is not known.`,
   'edited-export': () => 'This is not as slotscope export wrote it. The export\'s scripts, probes and hooks act on what servers reply, so whether they still work is not known.',
 }
 

@@ -5,7 +5,7 @@ import { Findings } from './findings.ts'
 import type { Image } from './images.ts'
 import { OPENED, shownPath } from './opened-files.ts'
 import { reportAbsent } from './settings/read-settings.ts'
-import type { Call, Program, Status, System } from './shell/call.ts'
+import { type Call, optionsOf, type Program, type Status, type System } from './shell/call.ts'
 import { Scope } from './shell/scope.ts'
 import { ScriptReader, topContext } from './shell/script-reader.ts'
 import { printUnknown } from './shell/text-tools.ts'
@@ -110,6 +110,7 @@ export class Machine implements System {
     if (name === 'apk' && args.includes('bash')) this.files.own.put('/bin/bash', { text: '' })
     if (BRINGS_FILES.test(name) && args.some((arg) => !/^-|^https?:/.test(arg) || name === 'wget')) this.files.doubt('/')
     if (this.setup.image !== undefined && MAY_HARM.test([name, ...args].join(' '))) this.findings.add('run-time-step', [this.setup.name], name)
+    if (/^ch(mod|own|grp)$/.test(name)) this.#changeAttributes(call)
     if (HARMLESS.test(name) || BRINGS_FILES.test(name)) return printUnknown(call)
     this.keepsRunning()
     this.setup.place.hasOthers = true
@@ -121,6 +122,14 @@ export class Machine implements System {
     this.files.doubt('/')
     for (const arg of args) if (arg.endsWith('.conf') && this.files.has(posix.resolve(scope.folder, arg)) === true) this.files.write(posix.resolve(scope.folder, arg), unknown(name))
     return printUnknown(call)
+  }
+
+  #changeAttributes({ args, scope }: Call): void {
+    const { options, operands } = optionsOf(args)
+    for (const path of operands.slice(1).map((each) => posix.resolve(scope.folder, each))) {
+      if (options.has('R') || options.has('--recursive')) this.files.changeWithin(path)
+      else this.files.change(path)
+    }
   }
 
   notFollowed(script: string, why: string): void {

@@ -7,19 +7,19 @@ export type ProblemCode =
   | 'announces-loopback' | 'announces-nobody' | 'binds-loopback' | 'binds-foreign' | 'protected-mode' | 'no-common-network' | 'outside-subnet' | 'no-masterauth' | 'wrong-password'
   | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'
   | 'tls-incomplete' | 'refused-compose' | 'refused-manifest' | 'service-without-pods' | 'slots-uncovered' | 'slots-failed' | 'read-only-data' | 'same-sentinel-id' | 'too-few-replicas' | 'http-probe'
-  | 'missing-program' | 'fails-second-start' | 'create-ends-container' | 'no-interpreter' | 'foreign-snapshot'
+  | 'missing-program' | 'fails-second-start' | 'create-ends-container' | 'no-interpreter' | 'foreign-snapshot' | 'replica-cycle'
 
 export type WarningCode =
   | 'inside-address' | 'sentinel-inside-address' | 'docker-desktop-name' | 'open-to-all' | 'few-primaries' | 'not-created' | 'standalone' | 'spare-port' | 'probe-port' | 'ignored-variable'
   | 'taken-from' | 'taken-dockerfile' | 'made-by-script' | 'few-sentinels' | 'no-replica' | 'monitors-nothing' | 'shared-sentinel-file' | 'no-masterauth-after-failover'
   | 'same-data-file' | 'failing-command' | 'state-not-kept' | 'node-failing' | 'open-slot' | 'older-replica' | 'keys-not-kept' | 'removes-data' | 'old-state'
   | 'no-persistence' | 'tiny-value' | 'over-memory-limit' | 'no-maxmemory' | 'create-repeats' | 'old-compose' | 'same-volume-folder' | 'no-masterauth-yet'
-  | 'ignored-password' | 'open-user' | 'mixed-servers'
+  | 'ignored-password' | 'open-user' | 'mixed-servers' | 'named-after-container'
 
 /** A part that the review did not understand, and so says nothing about. */
 export type UnjudgedCode =
   | 'missing-file' | 'unset-variable' | 'unknown-value' | 'unknown-setting' | 'unknown-image' | 'unknown-command' | 'unread-script' | 'no-server-found' | 'elsewhere' | 'which-machine'
-  | 'unused-file' | 'other-deployment' | 'template' | 'operator' | 'unread-part' | 'run-time-step' | 'edited-export' | 'script-fails'
+  | 'unused-file' | 'other-deployment' | 'template' | 'operator' | 'unread-part' | 'run-time-step' | 'edited-export' | 'script-fails' | 'second-start-differs' | 'mount-refuses'
 
 export type ReviewCode = ProblemCode | WarningCode | UnjudgedCode
 

@@ -117,12 +117,13 @@ it('takes a script without #! that a shell starts', () => {
 it.each<[string, string, string[]]>([
   ['', '', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
   ['--appendonly yes', '--appendonly yes', ['same-data-file main,copy-1,copy-2 keys/appendonlydir/appendonly.aof']],
-  ['', '--appendonly yes --appendfilename $HOSTNAME.aof', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
+  ['', '--appendonly yes --appendfilename $HOSTNAME.aof', ['same-data-file main,copy-1,copy-2 keys/dump.rdb', ...['copy-1', 'copy-2'].map((pod) => `named-after-container ${pod} /data/appendonlydir/${pod}.aof`)]],
   ['--appendonly yes', '--save ""', ['same-data-file main,copy-1,copy-2 keys/dump.rdb']],
-  ['', '--dbfilename $HOSTNAME.rdb', []],
+  ['', '--dbfilename $HOSTNAME.rdb', ['copy-1', 'copy-2'].map((pod) => `named-after-container ${pod} /data/${pod}.rdb`)],
+  ['', '--dbfilename $POD.rdb', ['unread-part copy-1,copy-2 fieldRef: metadata.name']],
 ])('pods with one claim, a primary with %j and replicas with %j', (ofPrimary, ofReplicas, findings) => {
   const workload = (name: string, count: number, options: string): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name} }\nspec: { replicas: ${count}, selector: { matchLabels: { app: ${name} } }, template: { metadata: { labels: { app: ${name} } }, spec: {
-    volumes: [{ name: data, persistentVolumeClaim: { claimName: keys } }], containers: [{ name: redis, image: "redis:7.2", command: [sh, -c, 'redis-server ${options}'], volumeMounts: [{ name: data, mountPath: /data }] }] } } }\n---\n`
+    volumes: [{ name: data, persistentVolumeClaim: { claimName: keys } }], containers: [{ name: redis, image: "redis:7.2", env: [{ name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }], command: [sh, -c, 'redis-server ${options}'], volumeMounts: [{ name: data, mountPath: /data }] }] } } }\n---\n`
   const service = 'apiVersion: v1\nkind: Service\nmetadata: { name: main }\nspec: { selector: { app: main }, ports: [{ port: 6379 }] }'
   expect(found({ 'all.yaml': workload('main', 1, ofPrimary) + workload('copy', 2, `--replicaof main 6379 ${ofReplicas}`) + service })).toEqual(findings)
 })

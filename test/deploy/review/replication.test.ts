@@ -22,6 +22,22 @@ describe('a primary with a replica and three sentinels', () => {
     expect(reviewOf(good).nodes.map(({ role }) => role)).toEqual(['primary', 'replica', 'sentinel', 'sentinel', 'sentinel'])
   })
 
+  it.each<[string, string[]]>([
+    ['~* +@all', ['unread-part main,copy user watcher']],
+    ['&* +@all resetchannels', ['unread-part main,copy user watcher']],
+    ['&* +@all', []],
+    ['&__sentinel__:hello +@all', []],
+    ['+@all --acl-pubsub-default allchannels', []],
+  ])('has a user for the sentinels with %s', (rules, findings) => {
+    const files = edited(good, 'compose.yaml', /--masterauth pw/g, `--masterauth pw --user watcher on >pw ${rules}`.replace(/\S*[>&*]\S*/g, "'$&'"))
+    expect(found(edited(files, 'sentinel.conf', 'shop pw', 'shop pw\nsentinel auth-user shop watcher'))).toEqual(findings)
+  })
+
+  it.each<[string, string[]]>([['back', ['unread-part copy networks']], ['default, back', ['unread-part copy networks']], ['default', []]])('has its replica in the networks %s', (networks, findings) => {
+    const compose = good['compose.yaml'].replace('main: {', 'main: { networks: [default, back],').replace('copy: {', `copy: { networks: [${networks}],`)
+    expect(found({ ...good, 'compose.yaml': `${compose}networks: { back: {} }` })).toEqual(findings)
+  })
+
   it('needs certificates for TLS toward the primary, also without a TLS port', () => {
     expect(found(edited(good, 'compose.yaml', 'main 6379', 'main 6379 --tls-replication yes'))).toContain('tls-incomplete copy tls-cert-file')
   })
@@ -62,6 +78,13 @@ describe('a primary with a replica and three sentinels', () => {
     ['compose.yaml', 'main 6379', 'main 6379 --user app on +gett', ['unknown-setting copy user']],
     ['compose.yaml', 'main 6379', 'main 6379 --unixsocket /var/run/redis/r.sock', ['missing-file copy /var/run/redis/']],
     ['compose.yaml', 'main 6379', 'main 6379 --unixsocket /sockets/r.sock', ['no-such-file copy /sockets/']],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command CONFIG ""', ['unread-part copy rename-command CONFIG']],
+    ['compose.yaml', 'main 6379', 'main 6379 --rename-command CLIENT ""', ['unread-part copy rename-command CLIENT']],
+    ['compose.yaml', 'main 6379', 'main 6379 --databases 4', ['unread-part copy databases']],
+    ['compose.yaml', 'main 6379', 'main 6379 --databases 32', ['unread-part main databases']],
+    ['compose.yaml', 'main 6379', 'main 6379 --shutdown-on-sigterm nosave', ['unread-part copy shutdown-on-sigterm nosave']],
+    ['compose.yaml', 'command: --requirepass', 'command: --replicaof copy 6379 --requirepass', ['replica-cycle main,copy', 'unread-part main sentinel monitor shop → replicaof']],
+    ['compose.yaml', 'cp /conf/sentinel.conf /data', 'cat /conf/sentinel.conf >> /data/sentinel.conf', ['refused-setting /data/sentinel.conf line 5, sentinel monitor: Duplicate master name', `second-start-differs ${SENTINELS} sentinel`]],
     ['compose.yaml', 'replicas: 3', 'replicas: 2', ['few-sentinels watch-1,watch-2 2']],
     ['compose.yaml', '6379 --requirepass pw --masterauth pw', '6379 --requirepass pw', ['no-masterauth copy']],
     ['compose.yaml', ' --masterauth pw', '', ['no-masterauth-after-failover main']],

@@ -41,3 +41,38 @@ it.each<[string, string, string[]]>([
   const nodes = ['a', 'b', 'c'].map((name) => `${name}: { image: "redis:7.2", command: --cluster-enabled yes }`).join(', ')
   expect(found({ 'compose.yaml': `services: { ${nodes}, create: { image: "redis:7.2", ${field}, command: "sh -c 'redis-cli --cluster create a:6379 b:6379 c:6379 --cluster-yes${rest}'" } }` })).toEqual(findings)
 })
+
+describe('a start script that changes files', () => {
+  const SERVER = 'exec redis-server /etc/r.conf'
+  const running = (script: string, mode = '', field = ''): string[] => found({
+    'compose.yaml': `services: { a: { image: "redis:7.4", ${field} command: sh /go.sh, volumes: ["./go.sh:/go.sh", "./r.conf:/etc/r.conf${mode}", "keys:/data"] } }\nvolumes: { keys: {} }`,
+    'go.sh': script, 'r.conf': 'appendonly yes\nport 6379\n',
+  }).filter((line) => line !== 'standalone a')
+
+  it.each<[string, string, boolean]>([
+    ['sed -i s/x/y/ /etc/r.conf', '', true],
+    ['cp /etc/r.conf /tmp/a && mv /tmp/a /etc/r.conf', '', true],
+    ['cp /etc/r.conf /tmp/a && cp /tmp/a /etc/r.conf', '', false],
+    ['cp /etc/r.conf /tmp/a && cp /tmp/a /etc/r.conf', ':ro', true],
+    ['cp /etc/r.conf /tmp/a && sed -i s/x/y/ /tmp/a', ':ro', false],
+    ['echo "hz 20" >> /etc/r.conf', ':ro', true],
+    ['chown redis /etc/r.conf', ':ro', true],
+    ['chmod -R a+r /etc', ':ro', true],
+    ['chown redis /etc/r.conf', '', false],
+  ])('%s, mounted %j', (script, mode, fails) => expect(running(`${script} && ${SERVER}`, mode)).toEqual(fails ? ['mount-refuses a /etc/r.conf'] : []))
+
+  it.each<[string, string[]]>([
+    [`mv /data/appendonlydir /tmp/; ${SERVER}`, ['removes-data a /data/appendonlydir/appendonly.aof']],
+    [`rm -f /data/appendonlydir/*.manifest; ${SERVER}`, ['removes-data a /data/appendonlydir/appendonly.aof']],
+    [`: > /data/appendonlydir/appendonly.aof.1.incr.aof; ${SERVER}`, ['second-start-differs a /data/appendonlydir/appendonly.aof']],
+    [`sed s/6379/16379/ /etc/r.conf > /tmp/a; cat /tmp/a > /etc/r.conf; ${SERVER}`, ['refused-setting r.conf line 2, port: argument must be between 0 and 65535 inclusive', 'second-start-differs a port']],
+    [`echo "hz 20" >> /etc/r.conf; ${SERVER}`, []],
+    [`mkdir -p /data/$HOSTNAME; ${SERVER} --dir /data/$HOSTNAME`, ['named-after-container a /data/a/appendonlydir/appendonly.aof']],
+    [`${SERVER} --appenddirname $(hostname -i)`, ['named-after-container a /data/?/appendonly.aof']],
+    [`mkdir -p /data/a; ${SERVER} --dir /data/a`, []],
+  ])('%s', (script, findings) => expect(running(script)).toEqual(findings))
+
+  it('may name a folder after a fixed host name', () => {
+    expect(running(`mkdir -p /data/$HOSTNAME; ${SERVER} --dir /data/$HOSTNAME`, '', 'hostname: a,')).toEqual([])
+  })
+})

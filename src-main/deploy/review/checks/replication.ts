@@ -1,15 +1,18 @@
 import { isIP } from 'node:net'
 import { asciiLower } from '../../../engine/ascii.ts'
+import { greatest } from '../../../engine/extremes.ts'
 import { type Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
 import type { ReviewedNode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
-import { isAddressOf, isOwnMachine, machineOf, serverAt } from './reach.ts'
+import { isAddressOf, isOwnMachine, machineOf, serverAt, sharesNetwork } from './reach.ts'
 import { checkSnapshot, checkVersions } from './snapshots.ts'
 
 const NOT_REPLICATED = / (acl|bgrewriteaof|bgsave|client|config|debug|keys|module|monitor|save|shutdown)$/
+/** What Sentinel sends to the servers that it watches. */
+const SENTINEL_COMMANDS = ['AUTH', 'CLIENT', 'CONFIG', 'EXEC', 'INFO', 'MULTI', 'PING', 'PUBLISH', 'REPLICAOF', 'SLAVEOF', 'SUBSCRIBE']
 
 type Roles = Map<Server, ReviewedNode['role']>
 
@@ -28,6 +31,9 @@ export function checkReplication(deployment: Deployment): Roles {
   const primaryOf = new Map(servers.filter((server) => server.directives.has('replicaof') && !isClustered(server) && !server.isSentinel).map((replica) => [replica, checkReplica(deployment, replica)]))
   const watches = servers.filter(({ isSentinel }) => isSentinel).flatMap((sentinel) => checkSentinel(deployment, sentinel))
   for (const ofGroup of Map.groupBy(watches, ({ group }) => group).values()) checkGroup(deployment, ofGroup, primaryOf)
+  const inCycle = [...primaryOf.keys()].filter((replica) => followsItself(replica, primaryOf))
+  if (inCycle.length > 0 && !deployment.hasRolesSetLater) findings.add('replica-cycle', inCycle.map(({ name }) => name))
+  checkDatabases(deployment, servers.filter(isClustered), 'cluster-databases', '1')
   const followed = new Set([...primaryOf.values(), ...watches.map(({ primary }) => primary)])
   const isOpen = followed.has(undefined) || servers.some(({ isWhole }) => !isWhole) || findings.has('unknown-command', 'unknown-image') || deployment.hasRolesSetLater
   const roleOf = (server: Server): ReviewedNode['role'] => {
@@ -45,6 +51,19 @@ export function checkReplication(deployment: Deployment): Roles {
   for (const [server, role] of roles) if (mayLead(role) && savesNothing(server)) findings.add('no-persistence', [server.name])
   for (const [{ name }, role] of roles) if (role === 'standalone' && !findings.has('cluster-off')) findings.add('standalone', [name])
   return roles
+}
+
+function followsItself(replica: Server, primaryOf: ReadonlyMap<Server, Server | undefined>): boolean {
+  const above = new Set<Server>()
+  for (let next = primaryOf.get(replica); next !== undefined && !above.has(next); next = primaryOf.get(next)) above.add(next)
+  return above.has(replica)
+}
+
+/** A server ends when it is sent a key of a database that it doesn't have. @param servers each may have to copy any other */
+function checkDatabases({ findings }: Deployment, servers: readonly Server[], setting: string, byDefault: string): void {
+  const counts = servers.filter(({ isWhole }) => isWhole).map((server) => ({ name: server.name, count: Number(valueOf(server, setting) ?? byDefault) }))
+  const most = greatest(counts.map(({ count }) => count))
+  for (const { name, count } of counts) if (count < most) findings.add('unread-part', [name], setting)
 }
 
 function savesNothing(server: Server): boolean {
@@ -70,7 +89,8 @@ function mismatchesOf(primary: Server, replica: Server): string[] {
   const pingSeconds = Number(valueOf(primary, 'repl-ping-replica-period') ?? 10)
   // A command that the primary has removed is never sent.
   const differs = (name: string): boolean => primary.directives.get(name)?.[1] !== '' && primary.directives.get(name)?.[1] !== replica.directives.get(name)?.[1]
-  return [...renamed.filter((name) => differs(name) && !NOT_REPLICATED.test(name)), ...(Number(valueOf(replica, 'repl-timeout') ?? 60) <= pingSeconds ? ['repl-timeout'] : [])]
+  const hasFewerDatabases = Number(valueOf(replica, 'databases') ?? 16) < Number(valueOf(primary, 'databases') ?? 16)
+  return [...renamed.filter((name) => differs(name) && !NOT_REPLICATED.test(name)), ...(hasFewerDatabases ? ['databases'] : []), ...(Number(valueOf(replica, 'repl-timeout') ?? 60) <= pingSeconds ? ['repl-timeout'] : [])]
 }
 
 function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {
@@ -97,6 +117,15 @@ function checkOwnAddress(deployment: Deployment, server: Server, ip: string | un
   else checkAnnounced(deployment, server, `${ip || (place.kind === 'host' ? '127.0.0.1' : place.ip)}:${Number(port) || portsOf(server).port}`)
 }
 
+/** Unless it announces one, a replica or sentinel is known by its address in any one of the networks that it shares with the primary. */
+function checkNetworks({ findings }: Deployment, server: Server, primary: Server, visitors: readonly Server[], announced: string | undefined): void {
+  const { place } = server
+  if (place.kind !== 'container' || (announced && !isAddressOf(place, announced))) return
+  const used = announced ? [] : [...place.networks.keys()].filter((network) => primary.place.networks.has(network))
+  const isApart = (visitor: Server): boolean => visitor.place.kind === 'container' && (!sharesNetwork(visitor.place, place) || used.some((network) => !visitor.place.networks.has(network)))
+  if (visitors.some(isApart)) findings.add('unread-part', [server.name], 'networks')
+}
+
 function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf: ReadonlyMap<Server, Server | undefined>): void {
   const { findings } = deployment
   const names = watches.map(({ sentinel }) => sentinel.name)
@@ -118,11 +147,14 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     // What Sentinel does with a replica that it is told to watch depends on its version and on timing.
     if (primary !== undefined && primaryOf.get(primary) !== undefined) findings.add('unread-part', [primary.name], `sentinel monitor ${group} → replicaof`)
     if (primary === undefined || primaryOf.has(primary) || isClustered(primary)) continue
-    if (primary.directives.has('rename-command config')) findings.add('unread-part', [primary.name], 'rename-command CONFIG')
+    for (const { name, directives } of [primary, ...replicas]) for (const command of SENTINEL_COMMANDS) if (directives.has(`rename-command ${asciiLower(command)}`)) findings.add('unread-part', [name], `rename-command ${command}`)
+    checkDatabases(deployment, [primary, ...replicas], 'databases', '16')
+    checkNetworks(deployment, sentinel, primary, watches.map((watch) => watch.sentinel), sentinelOption(sentinel, 'announce-ip')?.[0])
     if (replicas.every((replica) => valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
     // After a failover each of them may have to copy any other.
     for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
     for (const replica of replicas) {
+      checkNetworks(deployment, replica, primary, [sentinel, ...replicas], valueOf(replica, 'replica-announce-ip'))
       checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
       if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')
     }

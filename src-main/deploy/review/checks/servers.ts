@@ -50,10 +50,28 @@ const UNREAD_SETTING = /^(bind-source-addr .|cluster-(replica|slave)-no-failover
 function reportUnread({ findings, servers }: Deployment, server: Server): void {
   const lines = [...[...server.directives].map(([name, values]) => [name, ...values]), ...server.sentinelLines]
   for (const [name] of lines.filter((words) => UNREAD_SETTING.test(words.join(' ')))) findings.add('unread-part', [server.name], name)
+  // Without an append-only file, each stop loses what was written since the last snapshot.
+  for (const [name, ...values] of lines) if (name!.startsWith('shutdown-on-') && /nosave/i.test(values.join()) && server.dataFile !== undefined && !isOn(server, 'appendonly')) findings.add('unread-part', [server.name], `${name} nosave`)
   if (!server.users?.length) return
-  const peers = servers.flatMap((other) => [other.directives.has('replicaof') || isClustered(other) ? (valueOf(other, 'masteruser') ?? 'default') : '', other.isSentinel ? (other.sentinelLines.find(([option]) => option === 'auth-user')?.[2] ?? 'default') : ''])
-  const hasAllRights = (rules: readonly string[]): boolean => rules.some((rule) => /^(\+@all|allcommands)$/.test(rule)) && !rules.some((rule) => /^(-|nocommands)/.test(rule))
-  for (const [user = '', ...rules] of server.users) if (peers.includes(user) && rules.includes('on') && !hasAllRights(rules)) findings.add('unread-part', [server.name], `user ${user}`)
+  const ofReplicas = servers.filter((other) => other.directives.has('replicaof') || isClustered(other)).map((other) => valueOf(other, 'masteruser') ?? 'default')
+  const ofSentinels = servers.filter(({ isSentinel }) => isSentinel).flatMap(({ sentinelLines }) => {
+    const named = sentinelLines.filter(([option]) => option === (server.isSentinel ? 'sentinel-user' : 'auth-user')).map((words) => words.at(-1))
+    return named.length === 0 ? ['default'] : named
+  })
+  for (const [user = '', ...rules] of server.users) {
+    const isLimited = ofSentinels.includes(user) ? !hasAllCommands(rules) || !(server.isSentinel || hasHelloChannel(server, rules)) : ofReplicas.includes(user) && !hasAllCommands(rules)
+    if (rules.includes('on') && isLimited) findings.add('unread-part', [server.name], `user ${user}`)
+  }
+}
+
+function hasAllCommands(rules: readonly string[]): boolean {
+  return /^(\+@all|allcommands)$/i.test(rules.findLast((rule) => /^(\+@all$|allcommands$|-|nocommands$|reset$)/i.test(rule)) ?? '')
+}
+
+/** Sentinels find each other through a channel of the servers that they watch. From Redis 7 on, a user has no channel unless it is given. */
+function hasHelloChannel(server: Server, rules: readonly string[]): boolean {
+  const byDefault = valueOf(server, 'acl-pubsub-default') ?? (isBefore(server.version, 700) ? 'allchannels' : 'resetchannels')
+  return !/^resetchannels$/i.test([byDefault, ...rules.map((rule) => (rule === 'reset' ? byDefault : rule))].findLast((rule) => /^((all|reset)channels|&\*|&__sentinel__:(hello|\*))$/i.test(rule)) ?? 'resetchannels')
 }
 
 /** A script that waits for a PING goes on only if a running server answers it. */

@@ -26,7 +26,12 @@ const copy: Program = (call) => {
   if (call.args.includes('-d') && call.program.endsWith('install')) for (const path of [...paths, target]) call.files.addFolder(path)
   else {
     const isInto = call.files.hasFolder(target) || call.args.at(-1)?.endsWith('/') === true
-    for (const path of paths) call.files.copy(call.files, path, isInto && !call.args.some((arg) => arg.endsWith('/.')) ? posix.join(target, posix.basename(path)) : target)
+    for (const path of paths) {
+      const to = isInto && !call.args.some((arg) => arg.endsWith('/.')) ? posix.join(target, posix.basename(path)) : target
+      call.files.change(to, !call.program.endsWith('cp'))
+      call.files.copy(call.files, path, to)
+      if (call.program.endsWith('mv') && path !== to) call.files.remove(path, call.isCertain)
+    }
   }
   return !isMissing
 }
@@ -41,7 +46,7 @@ function forEachPath(act: (call: Call, path: string) => void, withValue = ''): P
 export const FILE_TOOLS: ReadonlyMap<string, Program> = new Map(Object.entries<Program>({
   cp: copy, mv: copy, ln: copy, install: copy,
   mkdir: forEachPath(({ files }, path) => files.addFolder(path), 'm'),
-  touch: forEachPath(({ files }, path) => void (files.read(path) ?? files.write(path, ''))),
+  touch: forEachPath(({ files }, path) => (files.read(path) === undefined ? files.write(path, '') : files.change(path))),
   rm: forEachPath(({ files, isCertain }, path) => files.remove(path, isCertain)),
   tee: (call) => forEachPath((_, path) => writeTo(call, path, inputOf(call, []), call.args.includes('-a')))(call) && print(call, inputOf(call, [])),
   mktemp: (call) => {

@@ -117,7 +117,11 @@ const sed: Program = (call) => {
   const script = options.get('e')?.join('\n') ?? operands.shift() ?? ''
   if (!options.has('i')) return print(call, edited(inputOf(call, operands), script, options, true))
   if (operands.length === 0 && call.isCertain) call.startedIn.mistake('failing-command', 'sed -i')
-  for (const path of operands.filter((each) => call.files.has(posix.resolve(call.scope.folder, each)) !== false)) call.files.write(posix.resolve(call.scope.folder, path), edited(inputOf(call, [path]), script, options, call.isCertain))
+  for (const path of operands.map((each) => posix.resolve(call.scope.folder, each)).filter((each) => call.files.has(each) !== false)) {
+    // It writes a new file and renames that.
+    call.files.change(path, true)
+    call.files.write(path, edited(inputOf(call, [path]), script, options, call.isCertain))
+  }
   return operands.every((each) => call.files.has(posix.resolve(call.scope.folder, each)) !== false)
 }
 

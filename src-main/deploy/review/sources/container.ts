@@ -7,7 +7,7 @@ import { Machine } from '../machine.ts'
 import { serverPrograms } from '../programs/programs.ts'
 import { isUnknown } from '../unknown.ts'
 import { checkProbe, type Probe } from './probes.ts'
-import { checkSecondCreate, checkSecondStart, type RestartPolicy } from './second-start.ts'
+import { checkReplacement, checkSecondCreate, checkSecondStart, type RestartPolicy } from './second-start.ts'
 
 /** A container as a compose file, `docker run` or a pod describes it. */
 export interface Container {
@@ -15,6 +15,8 @@ export interface Container {
   readonly image: Image
   readonly place: Place
   readonly hostname: string
+  /** Whether the container or pod that replaces it has the same host name. */
+  readonly keepsHostname: boolean
   /** The entrypoint and its arguments. */
   readonly words: readonly string[]
   readonly environment: ReadonlyMap<string, string>
@@ -56,6 +58,7 @@ export function followContainer(deployment: Deployment, container: Container): M
   if (!container.hasInit && words.length > 0 && machine.needsShell(words[0]!)) machine.findings.add('no-interpreter', [name], words[0])
   // Either the script fails here, or a condition was misread and the rest of it is unread.
   if (words.length > 0 && machine.follow(words) === false && !machine.isBlocked) machine.findings.add('script-fails', [name])
+  if (!deployment.isExport) for (const path of machine.files.refused) machine.findings.add('mount-refuses', [name], path)
   const isUnseen = image.family === 'other' && words.length === 0
   if (!machine.isInvolved && !machine.changesServer && !seemsServer(container, isUnseen) && !isServerImage(image)) {
     place.hasOthers = place.kind !== 'host' || hadOthers
@@ -73,6 +76,7 @@ export function followContainer(deployment: Deployment, container: Container): M
   if (!deployment.isExport) {
     checkSecondCreate(machine, words, imageFiles, container.restartPolicy)
     checkSecondStart(machine, words, imageFiles)
+    checkReplacement(machine, words, imageFiles, container.keepsHostname)
   }
   // Of a container that only asks the servers, such as a benchmark, it doesn't matter whether they answer.
   if (deployment.others.has(name)) machine.pings.length = 0

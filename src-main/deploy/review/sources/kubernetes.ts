@@ -108,7 +108,7 @@ function podsOf(deployment: Deployment, object: Fields): Pod[] {
     const place = deployment.addPlace('pod', podName, { networks: new Map([['', undefined]]), namespace: textOf(at(object, 'metadata.namespace')) || undefined })
     const ofSet = kind === 'StatefulSet' ? { 'statefulset.kubernetes.io/pod-name': podName, 'apps.kubernetes.io/pod-index': index } : {}
     const subdomain = textOf(kind === 'StatefulSet' ? at(object, 'spec.serviceName') : at(template, 'spec.subdomain'))
-    return { place, subdomain, findings, labels: { ...labels, ...ofSet }, spec: fieldsOf(template['spec']), claims: listOf(at(object, 'spec.volumeClaimTemplates')).map((claim) => nameOf(fieldsOf(claim))) }
+    return { place, subdomain, keepsName: kind === 'StatefulSet' || kind === 'Pod', findings, labels: { ...labels, ...ofSet }, spec: fieldsOf(template['spec']), claims: listOf(at(object, 'spec.volumeClaimTemplates')).map((claim) => nameOf(fieldsOf(claim))) }
   })
 }
 

@@ -2,6 +2,7 @@ import { posix } from 'node:path'
 import { listeningPorts, type Place } from '../deployment.ts'
 import { isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'
+import type { Machine } from '../machine.ts'
 import { filled, unknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
 import { followContainer, MAKES_CLUSTER, STARTS_SERVER, WELL_KNOWN } from './container.ts'
@@ -16,6 +17,8 @@ export interface Pod {
   readonly subdomain: string
   /** The volumes that its StatefulSet claims for it. */
   readonly claims: readonly string[]
+  /** Whether the pod that replaces it has the same name. */
+  readonly keepsName: boolean
   /** About its workload. They count if it is about Redis. */
   readonly findings: Findings
 }
@@ -51,12 +54,14 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     const hadOthers = place.hasOthers
     const machine = followContainer(docker.deployment, {
       name, image, place, words, environment, hasOtherVariables, mounts, findings, hostname: textOf(spec['hostname']) || place.name, folder: textOf(container['workingDir']) || undefined, isInteractive: false,
+      keepsHostname: pod.keepsName || textOf(spec['hostname']) !== '',
       hasInit: false, restartPolicy: (container['restartPolicy'] ?? (first.includes(container) ? '' : (spec['restartPolicy'] ?? 'Always'))) === 'Always' ? 'always' : 'never',
       probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
       memoryLimitBytes: amountOf(container, 'limits.memory') || NaN,
       readOnlyField: at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,
       isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
     })
+    if (!pod.keepsName) checkPodName(docker.deployment.findings, container, machine)
     // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.
     if (first.includes(container) && (words.length === 0 || machine.findings.all.length > 0)) for (const { store } of mounts) store.unknownPlaces.push('/')
     // The pod starts only if its init containers succeed, and is ready only if its sidecars are.
@@ -68,6 +73,13 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     if (machine.servers.length > 0) checkHttpProbes(docker.deployment.findings, name, container, machine.servers.flatMap(listeningPorts))
   }
   if (docker.deployment.servers.some((server) => server.place === place)) for (const name of unseen) docker.deployment.findings.add('run-time-step', [place.name], `container ${name.slice(place.name.length + 1)}`)
+}
+
+/** Here a pod has its workload's name, so a path with that name in it may also be a fixed one. */
+function checkPodName(findings: Findings, container: Fields, { servers, setup, findings: own }: Machine): void {
+  const isGiven = listOf(container['env']).some((variable) => at(variable, 'valueFrom.fieldRef.fieldPath') === 'metadata.name')
+  const isInPath = servers.flatMap(({ dataFile, stateFile }) => [dataFile, stateFile]).some((file) => file?.isPersistent === true && file.seenPath.includes(setup.place.name))
+  if (isGiven && isInPath && !own.has('named-after-container')) findings.add('unread-part', [setup.name], 'fieldRef: metadata.name')
 }
 
 function checkHttpProbes(findings: Findings, name: string, container: Fields, serverPorts: readonly number[]): void {

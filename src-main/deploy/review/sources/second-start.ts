@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { isStandIn, type Server } from '../deployment.ts'
 import { FileTree, type Store } from '../file-tree.ts'
 import { Machine, type MachineSetup } from '../machine.ts'
 import { globPattern } from '../shell/patterns.ts'
@@ -8,23 +9,65 @@ import { unknown } from '../unknown.ts'
 export type RestartPolicy = 'always' | 'on-failure' | 'never'
 
 /**
- * Reads a container's command again with the files that its first start leaves in its volumes, for scripts take other ways then.
+ * Reads a container's command again with the files that its first start leaves, for scripts take other ways then, or repeat their changes.
  * @param imageFiles as they were before the first start
  */
 export function checkSecondStart(first: Machine, words: readonly string[], imageFiles: Store): void {
+  const { setup, servers } = first
+  reportRemoved(first, first.files)
+  if (servers.length === 0) return
+  const files = withState(first, imageFiles)
+  if (first.files.writeCount + first.files.removed.length > 0 || [...first.files.missed].some((path) => files.has(path) === true)) startAgain(first, words, files)
+  // Docker restarts a container with the files that it had.
+  if (setup.place.kind !== 'pod' && (first.files.hasWrittenOutsideMounts || first.files.removed.length > 0)) startAgain(first, words, withState(first, first.files.own))
+}
+
+/** The volumes as the first start leaves them, with the files that its servers write there. */
+function withState(first: Machine, own: Store): FileTree {
+  const files = new FileTree(own.copy(), first.files.copiedMounts())
+  for (const path of keptPaths(first)) if (files.locate(path).mount !== undefined && files.has(path) !== true) files.write(path, `${unknown('state')}\n`)
+  files.written.clear()
+  return files
+}
+
+function startAgain(first: Machine, words: readonly string[], files: FileTree): void {
   const { setup, servers, findings } = first
-  const kept = keptPaths(first)
-  const removed = kept.find((path) => first.files.removed.some((pattern) => isOrHolds(pattern, path)))
-  if (removed !== undefined) findings.add('removes-data', [setup.name], removed)
-  if (servers.length === 0 || first.files.missed.size === 0) return
-  const files = new FileTree(imageFiles, first.files.copiedMounts())
-  for (const path of kept) if (files.locate(path).mount !== undefined && files.has(path) !== true) files.write(path, `${unknown('state')}\n`)
-  if (![...first.files.missed].some((path) => files.has(path) === true)) return
   const second = restarted(first, { files })
   second.follow(words)
-  if (second.servers.length === 0 && second.findings.size === 0) findings.add('fails-second-start', [setup.name])
-  else findings.addAll(second.findings)
-  for (const path of kept) if (files.removed.some((pattern) => isOrHolds(pattern, path))) findings.add('removes-data', [setup.name], path)
+  if (second.servers.length === 0 && second.findings.size === 0) return findings.add('fails-second-start', [setup.name])
+  const countBefore = findings.size
+  findings.addAll(second.findings)
+  reportRemoved(first, files)
+  const overwritten = servers.flatMap(({ dataFile }) => dataFile?.seenPath ?? []).find((kept) => [...files.written].some((path) => path.startsWith(kept)))
+  const changed = overwritten ?? servers.flatMap((server, at) => changedSettings(server, second.servers[at]))[0]
+  // What is not known of the second start has been said by its own findings.
+  if (changed !== undefined && (findings.size === countBefore || second.findings.has('refused-setting'))) findings.add('second-start-differs', [setup.name], changed)
+}
+
+function changedSettings(first: Server, second: Server | undefined): string[] {
+  if (second === undefined) return ['command']
+  const names = [...first.directives.keys(), ...second.directives.keys()].filter((name) => first.directives.get(name)?.join() !== second.directives.get(name)?.join())
+  // Sentinel refuses a second `monitor` line for a primary, and takes its other lines twice.
+  const linesOf = ({ sentinelLines }: Server): string => [...new Set(sentinelLines.map((words, at) => (words[0] === 'monitor' ? [at, ...words] : words).join(' ')))].join('\n')
+  return linesOf(first) === linesOf(second) ? names : [...names, 'sentinel']
+}
+
+function reportRemoved(first: Machine, { removed }: FileTree): void {
+  const path = keptPaths(first).find((kept) => removed.some((pattern) => isOrHolds(pattern, kept) || isOrHolds(pattern, `${kept}.manifest`)))
+  if (path !== undefined) first.findings.add('removes-data', [first.setup.name], path)
+}
+
+/** A new container has a new address and often a new host name, and doesn't find files that were named after the old ones. */
+export function checkReplacement(first: Machine, words: readonly string[], imageFiles: Store, keepsHostname: boolean): void {
+  const { name, hostname, place } = first.setup
+  const kept = keptPaths(first).filter((path) => first.files.locate(path).mount?.isPersistent === true)
+  let lost = kept.find((path) => isStandIn(place.ip) && path.includes(place.ip))
+  if (lost === undefined && !keepsHostname && kept.some((path) => path.includes(hostname))) {
+    const second = restarted(first, { files: withState(first, imageFiles), hostname: `new-${hostname}` })
+    second.follow(words)
+    lost = kept.find((path) => !keptPaths(second).includes(path))
+  }
+  if (lost !== undefined) first.findings.add('named-after-container', [name], lost)
 }
 
 /** A create command refuses nodes that already form a cluster, as they do at every start but the first. @param imageFiles as they were before that */
@@ -48,7 +91,7 @@ function keptPaths({ servers }: Machine): string[] {
   return servers.flatMap(({ stateFile, dataFile, isSentinel }) => (isSentinel ? [] : [stateFile, dataFile])).filter((file) => file !== undefined).map(({ seenPath }) => seenPath)
 }
 
-function restarted({ setup }: Machine, changes: Pick<MachineSetup, 'files' | 'isClusterFormed'>): Machine {
+function restarted({ setup }: Machine, changes: Partial<MachineSetup>): Machine {
   const deployment = setup.deployment.scratch()
   deployment.places.push(...setup.deployment.places)
   return new Machine({ ...setup, ...changes, deployment, place: { ...setup.place } })

@@ -77,7 +77,7 @@ export class Docker {
     const mounts = this.#mountsOf(service)
     const test = at(fields, 'healthcheck.test')
     const machine = followContainer(this.deployment, {
-      name, image, words, mounts, findings, place: this.place(service), hostname: textOf(fields['hostname']) || name,
+      name, image, words, mounts, findings, place: this.place(service), hostname: textOf(fields['hostname']) || name, keepsHostname: textOf(fields['hostname']) !== '' || fields['network_mode'] === 'host',
       environment: new Map([...environmentFiles.flatMap((file) => [...variablesOf(file?.text ?? '')]), ...environmentOf(fields['environment'], service.variables)]),
       hasOtherVariables: service.hasOtherVariables === true || environmentFiles.includes(undefined), folder: textOf(fields['working_dir']) || undefined, isInteractive: fields['stdin_open'] === true,
       hasOtherMounts: service.hasOtherMounts, hasInit: fields['init'] === true, restartPolicy: restartPolicyOf(fields),
