@@ -11,16 +11,18 @@ export function rangeWords({ slotRanges }: Pick<PlannedNode, 'slotRanges'>): str
 export function createScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
   const primaries = nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
   const replicas = nodes.filter(({ primaryIndex }) => primaryIndex !== undefined)
-  return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots,\nand a node that has lost its files becomes a replica in its shard.', `NODES="${nodes.map(addressOf).join(' ')}"
+  return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots,\nand a node that has lost its files becomes a replica in its shard. It joins no node of another cluster.', `NODES="${nodes.map(addressOf).join(' ')}"
 FIRST="${addressOf(nodes[0]!)}"
 NEW_REPLICAS=
 
 ${FUNCTIONS}
+${CHECK_ONE_CLUSTER}
 ${REPLACE_LOST_PRIMARY}
 for node in $NODES; do
   check_node "$node"
   wait_for "$node answers" answers "$node"
 done
+check_one_cluster
 
 if all_alone; then
 ${primaries.map((node) => `  serve "${addressOf(node)}" ${node.index + 1} ${rangeWords(node)}`).join('\n')}
@@ -41,6 +43,7 @@ export function waitReadyScript(nodes: readonly PlannedNode[], addressOf: Addres
   return clusterScript('wait-ready.sh', 'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).', `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
   check_node "$node"
   wait_for "$node is ready" is_ready "$node"
+  same_cluster "${addressOf(nodes[0]!)}" "$node" || fail "$node and ${addressOf(nodes[0]!)} are in different clusters."
 done
 echo "The cluster is ready at ${addressOf(nodes[0]!)}."
 `)
@@ -71,5 +74,24 @@ follow() {
 rejoin() {
   first=$1; shift
   for mate in "$@"; do ! serves_slots "$mate" || follow "$first" "$mate"; done
+}
+`
+
+/** CLUSTER MEET merges two clusters, and the node that loses a slot deletes its keys. A node that has met nobody may have slots from a run that was cut short. */
+const CHECK_ONE_CLUSTER = `is_new() { [ "$(ids_of "$1" | grep -c .)" = 1 ] && [ "$(info "$1" cluster_slots_assigned)" != 16384 ] && ! ask "$1" info keyspace | grep -q '^db[0-9]'; }
+refuse_to_join() { fail "$* Nothing was changed. Stop the other server, or export with other addresses or another --first-port. If you are sure that all are nodes of this cluster, join them yourself with CLUSTER MEET."; }
+
+# Each node is new, or in one cluster with the others. That cluster has a node on the first machine, or has lost as many nodes as are new.
+check_one_cluster() {
+  member='' is_ours='' new=' ' count=0
+  for node in $NODES; do
+    ! ask "$node" ping | grep -q 'AUTH failed' || fail "Another server has $node: it has no password. Nothing was changed."
+    if is_new "$node"; then new="$new$node " count=$((count + 1)); continue; fi
+    same_cluster "\${member:=$node}" "$node" || refuse_to_join "$node and $member are in different clusters."
+    [ "\${node%:*}" != "\${FIRST%:*}" ] || is_ours=yes
+  done
+  [ -n "$member" ] && [ -z "$is_ours" ] || return 0
+  missed=$(ask "$member" cluster nodes | awk -v new="$new" '{ sub(/@.*/, "", $2) } $3 ~ /noaddr/ || index(new, " " $2 " ") { n++ } END { print n + 0 }')
+  [ "$missed" -ge "$count" ] || refuse_to_join "$member is in a cluster that does not know the nodes of \${FIRST%:*}."
 }
 `

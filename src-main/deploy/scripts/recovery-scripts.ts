@@ -48,17 +48,19 @@ done
 }
 
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
-const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*} aof=$(setting appendfilename "$@")
-has_aof() { is_there "$folder"/*/*.manifest "$folder/\${aof:-appendonly.aof}"; }
+const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*} aof=$(setting appendfilename "$@") aof_folder=$(setting appenddirname "$@")
+aof=\${aof:-appendonly.aof} aof_folder=$folder/\${aof_folder:-appendonlydir}
+# Only the names that the server loads count, not a copy beside them.
+has_aof() { is_there "$aof_folder/$aof.manifest" "$folder/$aof"; }
 refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
 [ -s "$STATE" ] || [ "$(setting appendonly "$@")" != yes ] || ! has_aof || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
   has_aof || refuse 'no append-only file. It would start as an empty primary'
-  ! has_stale_aof "$folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
-elif has_stale_aof "$folder"; then
+  ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
+elif has_stale_aof "$aof_folder"; then
   # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
-  for unsaved in "$folder"/*/temp-*.incr; do
+  for unsaved in "$aof_folder"/temp-*.incr; do
     aside=$folder/unsynced-$(date +%s).aof
     while is_there "$aside" "$aside.hold"; do aside=$aside.1; done
     mv "$unsaved" "$aside.hold"

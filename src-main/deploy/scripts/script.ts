@@ -55,6 +55,8 @@ is_live() { ask "$1" ping | grep -Eq '^(PONG|[A-Z]{3,} )'; }
 is_replica() { ask "$1" cluster nodes | grep -q myself,slave; }
 primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
 serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && $9 ~ /^[0-9]/ { found = 1 } END { exit !found }'; }
+ids_of() { ask "$1" cluster nodes | awk '$2 ~ /@/ && $3 !~ /handshake/ { print $1 }'; }
+same_cluster() { { ids_of "$1"; ids_of "$2"; } | awk 'seen[$1]++ { found = 1 } END { exit !found }'; }
 open_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { for (at = 9; at <= NF; at++) if ($at !~ /^[0-9]/) print $at }' | sort; }
 
 # The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
@@ -71,8 +73,8 @@ is_ready() { is_in_sync "$1" && ! { is_replica "$1" && is_rewriting_aof "$1"; } 
 
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
-# has_stale_aof FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
-has_stale_aof() { is_there "$1"/*/temp-*.incr; }
+# has_stale_aof AOF_FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
+has_stale_aof() { is_there "$1"/temp-*.incr; }
 # has_old_keys FOLDER: before-start.sh has moved such a file aside, and the node has not synced since.
 has_old_keys() { is_there "$1"/unsynced-*.hold; }
 

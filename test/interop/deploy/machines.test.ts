@@ -97,6 +97,9 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     await shell('kill -STOP "$(cat data/7003/redis.pid)"\nkill -9 "$(cat data/7000/redis.pid)"\nmv data/7000/appendonly* .')
     expect(await lab.shell('./start.sh 7000', env)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^The node in data\/7000 has no append-only file/) as string })
 
+    await shell('cp -R appendonly* data/7000\nfor name in data/7000/appendonly*; do mv "$name" "$name.bak"; done')
+    expect(await lab.shell('./start.sh 7000', env), 'a renamed one does not count').toMatchObject({ code: 1, stderr: expect.stringMatching(/^The node in data\/7000 has no append-only file/) as string })
+
     await shell('rm data/7000/nodes.conf\n./start.sh 7000\nkill -CONT "$(cat data/7003/redis.pid)"')
     await until('the replica has asked the empty node for a copy', async () => /asks for sync/.test(await shell('tail -n 12 log/redis-7000.log')))
     await lab.follow('Start', env)
