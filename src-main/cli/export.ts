@@ -1,3 +1,4 @@
+import { basename, resolve } from 'node:path'
 import { Argument, type Command } from 'commander'
 import { type Blueprint, DeployRefusal, type Layout, plannedBlueprint } from '../deploy/blueprint.ts'
 import type { DeployFormat } from '../deploy/deploy-data.ts'
@@ -14,7 +15,7 @@ import { wholeNumber } from './whole-number.ts'
 
 interface Options extends ClusterOptions {
   readonly out: string
-  readonly name: string
+  readonly name?: string
   readonly firstPort: number
   readonly announce?: string
   readonly plan?: string
@@ -33,7 +34,7 @@ interface Options extends ClusterOptions {
 const ON_MACHINES: readonly DeployFormat[] = ['compose', 'redis-conf', 'systemd']
 /** The options that only some formats have a use for. */
 const USED_BY: Readonly<Record<string, readonly DeployFormat[]>> = {
-  name: ['systemd', 'kubernetes'], firstPort: ON_MACHINES, announce: ON_MACHINES, image: ['compose', 'kubernetes'],
+  name: ['compose', 'systemd', 'kubernetes'], firstPort: ON_MACHINES, announce: ON_MACHINES, image: ['compose', 'kubernetes'],
   memory: ['kubernetes'], storage: ['kubernetes'], metrics: ['kubernetes'], allowSharedHosts: ['kubernetes'],
 }
 
@@ -48,7 +49,7 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
     .option('--plan <file>', 'instead of a cluster, a plan that `trib create --plan-out` has saved')
     .option('--masters <count>', 'instead of a cluster, so many primaries (3)', wholeNumber(1, 500))
     .option('--replicas <count>', 'and so many replicas for each (1)', wholeNumber(0, 8))
-    .option('--name <name>', 'of the units, or of the Kubernetes objects', DEFAULT_LAYOUT.name)
+    .option('--name <name>', `of the units or the Kubernetes objects (${DEFAULT_LAYOUT.name}); for compose on several machines, of their folders and volumes (that of --out)`)
     .option('--first-port <port>', 'of the first node', wholeNumber(1, 55535), DEFAULT_LAYOUT.firstPort)
     .option('--announce <ip>', 'the address at which clients will reach the nodes; several, with commas between, spread the nodes over these machines')
     .option('--no-persistence', 'keep no keys on disk; otherwise there is an append-only file, even if the source has none')
@@ -61,9 +62,9 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
     .option('--allow-shared-hosts', 'kubernetes: let the pods of a shard share a host if there is no other')
   withClusterOptions(program).action(async (format: DeployFormat, seed: NodeAddress | undefined, options: Options) => {
     try {
-      const files = exportFiles(format, await blueprintOf(program, seed, options, io), layoutOf(options))
+      const files = exportFiles(format, await blueprintOf(program, seed, options, io), layoutOf(format, options))
       writeFiles(options.out, files)
-      for (const warning of [...unusedOptions(program, format), ...files.flatMap(({ warnings = [] }) => warnings.map(({ text }) => text))]) io.stderr.write(`Warning: ${warning}\n`)
+      for (const warning of [...unusedOptions(program, format, options), ...files.flatMap(({ warnings = [] }) => warnings.map(({ text }) => text))]) io.stderr.write(`Warning: ${warning}\n`)
       io.stdout.write(`Wrote to ${options.out}:\n${files.map(({ path }) => `  ${path}\n`).join('')}README.md says how to start it.\n`)
     } catch (error) {
       if (error instanceof DeployRefusal || error instanceof UsageError) io.stderr.write(`${error.message}\n`)
@@ -74,13 +75,20 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
   return runProgram(program, argv, () => exitCode)
 }
 
-function layoutOf({ name, firstPort, announce, persistence, password, tls, withTls, image, memory, storage, metrics, allowSharedHosts }: Options): Layout {
+/** A Compose export for one machine has the name of its folder. So has one for several, or two exports would share their volumes. */
+function defaultName(format: DeployFormat, out: string): string {
+  const ofFolder = basename(resolve(out)).toLowerCase().replaceAll(/[^a-z0-9]+/g, '-').replace(/^(?![a-z])-?/, 'redis-').slice(0, 40).replace(/-$/, '')
+  return format === 'compose' ? ofFolder : DEFAULT_LAYOUT.name
+}
+
+function layoutOf(format: DeployFormat, { out, name = defaultName(format, out), firstPort, announce, persistence, password, tls, withTls, image, memory, storage, metrics, allowSharedHosts }: Options): Layout {
   return { name, firstPort, host: announce, withoutPersistence: !persistence, withoutPassword: !password, withTls: withTls ?? tls, image, memory, storage, withMetrics: metrics, mayShareHosts: allowSharedHosts }
 }
 
-function unusedOptions(program: Command, format: DeployFormat): string[] {
+function unusedOptions(program: Command, format: DeployFormat, { name, announce }: Options): string[] {
   const unused = program.options.filter((option) => program.getOptionValueSource(option.attributeName()) === 'cli' && USED_BY[option.attributeName()]?.includes(format) === false)
-  return unused.map(({ long }) => `${long} has no effect on the format ${format}.`)
+  const isNameUnused = format === 'compose' && name !== undefined && announce?.includes(',') !== true
+  return [...unused.map(({ long }) => `${long} has no effect on the format ${format}.`), ...(isNameUnused ? ['--name has no effect on the format compose for one machine.'] : [])]
 }
 
 async function blueprintOf(program: Command, seed: NodeAddress | undefined, options: Options, io: CliIo): Promise<Blueprint> {

@@ -1,5 +1,5 @@
 import { SLOT_COUNT } from '../engine/key-slot.ts'
-import { replyBytes } from '../engine/resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../engine/resp/reply-value.ts'
 import { type ClusterNodeLine, countSlots, parseClusterNodes, parseInfoFields } from '../explorer/cluster-nodes-text.ts'
 import { ConnectFailure, failureOfReply } from '../explorer/connect-failure.ts'
 import { fieldMap } from '../explorer/key-spec.ts'
@@ -18,11 +18,11 @@ const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   try {
-    const [nodes, server, memory, modules, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['INFO', 'server'], ['INFO', 'memory'], ['INFO', 'modules'], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
+    const [nodes, hello, server, memory, modules, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['HELLO'], ['INFO', 'server'], ['INFO', 'memory'], ['INFO', 'modules'], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
     if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
     const info = parseInfoFields(`${replyBytes(server) ?? ''}\n${replyBytes(memory) ?? ''}`)
-    const program = programOf(info)
+    const program = programOf(server!.type === 'error' ? versionFields(hello) : info)
     const { lines: settings, left } = carrySettings(config, program.server)
     const moduleNames = modulesOf(replyBytes(modules) ?? '')
     const hasTls = options.path?.speaksTls === true || Number(config.get('tls-port')) > 0
@@ -36,6 +36,7 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
       usedBytes: Number(/^\d{1,15}$/.exec(info.get('used_memory') ?? '')?.[0] ?? 0),
       warnings: [
         ...program.warnings,
+        ...warnIf([server, memory, modules].some((reply) => reply!.type === 'error'), 'info-unread', `${program.server} ${program.version}`),
         ...warnIf(settings.length === 0, 'settings-unread'),
         ...warnIf(left.length > 0, 'settings-left', left.join(', ')),
         ...warnIf(moduleNames.length > 0, 'modules', moduleNames.join(', ')),
@@ -67,6 +68,12 @@ function checkedShards(shards: Blueprint['shards']): Blueprint['shards'] {
   const isSound = ranges.every((range) => Array.isArray(range) && range.every(Number.isInteger)) && ranges.toSorted((a, b) => a[0] - b[0]).every(([first], at, sorted) => first === (sorted[at - 1]?.[1] ?? -1) + 1)
   if (!isSound || countSlots(ranges) !== SLOT_COUNT) throw new DeployRefusal(`Not each of the ${SLOT_COUNT} slots has exactly one owner, so a copy would not work either. Run \`trib check\`.`)
   return shards
+}
+
+/** What INFO would say of the version. No ACL rule can deny HELLO. */
+function versionFields(hello: RespValue | undefined): Map<string, string> {
+  const fields = fieldMap(hello)
+  return new Map([[`${replyBytes(fields.get('server'))}_version`, replyBytes(fields.get('version')) ?? '']])
 }
 
 function programOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' | 'version' | 'warnings'> {

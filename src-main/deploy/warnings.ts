@@ -5,6 +5,7 @@ const TEXTS: Readonly<Record<ExportWarningCode, (detail: string) => string>> = {
   'no-persistence': () => 'Nothing is kept on disk. A shard loses all its keys when its nodes stop together, or when its primary restarts before a replica has taken over.',
   'no-password': () => 'There is no password. Whoever reaches a node can read and change everything.',
   'tls-only': () => 'The source also takes connections without TLS. The export takes only TLS.',
+  'info-unread': (program) => `The source does not allow INFO, so its modules and its memory in use were not read. The export is for ${program}: check that this fits the source.`,
   'settings-unread': () => 'The source does not allow CONFIG GET, so the export has default settings.',
   'settings-left': (names) => `The source has changed these settings, and the export keeps their defaults: ${names}.`,
   'modules': (names) => `The source has these modules: ${names}. The export has no loadmodule lines, so it has only those that its image loads.`,

@@ -9,6 +9,7 @@ const WARNINGS: Readonly<Record<ExportWarningCode, (detail: string) => string>> 
   'no-persistence': () => '磁盘上不保存任何键。分片的节点同时停止，或主节点在副本接管之前重启，该分片的键就会全部丢失。',
   'no-password': () => '没有密码。能访问节点的人都可以读取和修改一切。',
   'tls-only': () => '来源也接受不带 TLS 的连接，导出的集群只接受 TLS。',
+  'info-unread': (program) => `来源不允许 INFO，因此没有读取它的模块和已用内存。导出的文件适用于 ${program}，请确认与来源相符。`,
   'settings-unread': () => '来源不允许 CONFIG GET，因此导出的是默认设置。',
   'settings-left': (names) => `来源修改过以下设置，导出的文件仍使用默认值：${names}。`,
   'modules': (names) => `来源有以下模块：${names}。导出的文件没有 loadmodule 行，因此只有镜像自己加载的模块。`,

@@ -61,6 +61,11 @@ describe('several machines', () => {
     expect(files.map(({ text }) => Object.keys((parseAllDocuments(text)[0]!.toJS() as { services: object }).services))).toEqual([['node-7000', 'node-7005', 'create'], ['node-7001', 'node-7003'], ['node-7002', 'node-7004']])
   })
 
+  it('get compose folders, and so volumes, that no cluster of another name has', () => {
+    const files = exported('compose', PLANNED, { host: hostList(2), name: 'shop' })
+    expect(files.map(({ path }) => path).filter((path) => path.endsWith('compose.yaml'))).toEqual(['shop-10.0.0.1/compose.yaml', 'shop-10.0.0.2/compose.yaml'])
+  })
+
   it('are warned of while the loss of one stops the cluster', () => {
     expect([1, 2, 3].map((count) => warningsOf('systemd', PLANNED, { host: hostList(count) }))).toEqual([['one-machine'], ['no-majority'], []])
   })
@@ -109,6 +114,10 @@ describe('pods', () => {
   it('have a metrics exporter on request', () => {
     const namesOf = (layout: Partial<Layout>): string[] => setOf(PLANNED, layout).spec!.template.spec!.containers.map(({ name }) => name)
     expect([namesOf({}), namesOf({ withMetrics: true })]).toEqual([['server'], ['server', 'metrics']])
+  })
+
+  it('are failed over and removed before an export with fewer replicas is applied, says the README', () => {
+    expect(exported('kubernetes').find(({ path }) => path === 'README.md')!.text).toMatch(/fewer replicas[^]*1\. Run `CLUSTER FAILOVER`.*\n2\. Run `kubectl scale.*\n3\. .*apply/)
   })
 
   it('need no Job, whose template a second apply could not change', () => {

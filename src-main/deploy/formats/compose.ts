@@ -27,6 +27,8 @@ export function composeFiles(deployment: Deployment): ExportedFile[] {
   const first = serviceName(nodes[0]!)
   return machineFiles(deployment, {
     files: (own) => ownFiles(deployment, own),
+    // Compose names its project and volumes after the folder, and would take over those of another cluster's folder of that name.
+    folderPrefix: `${deployment.layout.name}-`,
     afterSecrets: '# The containers read them as another user. The folder keeps the users of this machine out.\nchmod 644 secrets/*\n',
     start: ['docker compose up -d'],
     create: [`docker compose exec -T ${first} sh ${SCRIPTS}/wait-ready.sh`],
@@ -35,7 +37,7 @@ export function composeFiles(deployment: Deployment): ExportedFile[] {
     restart: ['./restart.sh'],
     stop: 'docker compose down',
     notes: [
-      'The service `create` makes the cluster, and then ends. The volumes with the keys are named after this folder, so do not rename it. `docker compose down --volumes` deletes them.',
+      'The service `create` makes the cluster, and then ends; `docker compose logs create` says why it could not. The volumes with the keys are named after the folder that has `compose.yaml`, so do not rename it, and give no other cluster on the machine a folder of that name. `docker compose down --volumes` deletes them.',
       'Nodes publish their ports only at the address that they announce. Both the containers and your clients must reach it.',
       ...(hosts.length > 1 ? [] : [`On Linux, ${DOCKER_GATEWAY} is the host itself. With Docker Desktop, or for clients on other machines, put the host's own address into .env as ANNOUNCE_IP=… before the first start${deployment.tls === undefined ? '' : ', and into the certificate'}.`]),
     ],

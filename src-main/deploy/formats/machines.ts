@@ -13,6 +13,8 @@ import { type Part, readme } from './readme.ts'
 export interface MachineFormat {
   /** The files of one machine. */
   readonly files: (own: readonly PlannedNode[]) => DeployFile[]
+  /** With several machines, what comes before the address in the name of each one's folder. */
+  readonly folderPrefix?: string
   /** Lines for the end of make-secrets.sh. */
   readonly afterSecrets?: string
   /** Commands for each machine. */
@@ -37,18 +39,24 @@ const LOST_FILES = [
 export function machineFiles(deployment: Deployment, format: MachineFormat): ExportedFile[] {
   const { hosts, nodes } = deployment
   const isSpread = hosts.length > 1
-  const files = hosts.flatMap((host) => inFolder(isSpread ? host : '', format.files(nodes.filter((node) => node.host === host))))
-  const copying = isSpread ? `for host in ${hosts.join(' ')}; do cp -Rp secrets "$host"; done\n` : ''
+  const { folderPrefix = '' } = format
+  const files = hosts.flatMap((host) => inFolder(isSpread ? `${folderPrefix}${host}` : '', format.files(nodes.filter((node) => node.host === host))))
+  const copying = isSpread ? `for host in ${hosts.join(' ')}; do cp -Rp secrets "${folderPrefix}$host"; done\n` : ''
   const names = [...new Set([...hosts, '127.0.0.1'])].map((host) => `IP:${host}`)
   const onEach = isSpread ? ' Do this on one machine after the other, in its folder.' : ''
   return [...files, ...secretsScripts(deployment, names, `${format.afterSecrets ?? ''}${copying}`), readme(deployment, {
-    start: isSpread ? spreadStart(deployment, format) : [[...format.start, ...format.create]],
+    start: isSpread ? spreadStart(deployment, format) : [chained([...format.start, ...format.create])],
     connect: [[format.connect], `Applications start from ${nodes.slice(0, 3).map(hostAddress).join(', ')}.`],
-    change: [`${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`, format.restart],
+    change: [`${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`, chained(format.restart)],
     stop: [[format.stop], `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`],
     recover: LOST_FILES,
     notes: [...format.notes, ...(isSpread ? [FAIL_BACK] : []), ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
   })]
+}
+
+/** Pasted commands would go on after one has refused. */
+function chained(commands: readonly string[]): string[] {
+  return [commands.join(' &&\n')]
 }
 
 function spreadStart(deployment: Deployment, { start, create }: MachineFormat): Part[] {
@@ -57,7 +65,7 @@ function spreadStart(deployment: Deployment, { start, create }: MachineFormat): 
   return [
     ['| machine | ports |', '|---|---|', ...rows].join('\n'),
     `The machines must reach each other on these ports, and on the bus ports 10000 above. Close the bus ports to everybody else. Copy each machine's folder to it${secretNames(deployment).length === 0 ? '' : ', with `secrets` and its permissions'}. In that folder, on each machine:`,
-    start,
+    chained(start),
     `Then on ${hosts[0]}:`,
     create,
   ]

@@ -4,9 +4,12 @@ import type { ExportedFile } from '../export-data.ts'
 import type { PlannedNode } from '../placement.ts'
 import { cliScript, startNodeScript } from '../scripts/node-scripts.ts'
 import { restartScript } from '../scripts/restart-script.ts'
+import { script } from '../scripts/script.ts'
 import { secretNames } from '../scripts/secrets-script.ts'
 import { confText, hostNodeLines } from './common-text.ts'
 import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
+
+const CHECK_INSTALL = 'sudo ./check-install.sh'
 
 /** A template unit for the nodes, a unit that creates the cluster, and a target for all of them. */
 export function systemdFiles(deployment: Deployment): ExportedFile[] {
@@ -17,6 +20,7 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
   return machineFiles(deployment, {
     files: (own) => ownFiles(deployment, own),
     start: [
+      CHECK_INSTALL,
       installConf,
       `sudo install -m 755 -t ${etc} scripts/*`,
       ...(secrets.length === 0 ? [] : [`sudo install -d -m 750 -g ${server} ${etc}/secrets`, `sudo install -m 640 -g ${server} -t ${etc}/secrets ${secrets.join(' ')}`]),
@@ -27,13 +31,32 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
     create: [`sudo systemctl start ${name}-create.service`],
     connect: `sudo ${etc}/cli.sh`,
     change: 'Edit the files in `conf`, or install a newer server, and run this.',
-    restart: [installConf, `sudo ${etc}/restart.sh`],
+    restart: [CHECK_INSTALL, installConf, `sudo ${etc}/restart.sh`],
     stop: `sudo systemctl stop ${name}.target`,
     notes: [
       `The units run /usr/bin/${server}-server as the user ${server}, as the packages of most distributions provide them. Keys are in /var/lib/${name}, logs in the journal.`,
       `A primary also fails over when its unit is stopped, or its machine shuts down. Restarting ${name}.target restarts all its nodes at once.`,
+      `\`check-install.sh\` refuses if the installed ${name} has other nodes or another password. To change those on purpose, stop all nodes and remove /etc/systemd/system/${name}.target first.`,
     ],
   })
+}
+
+function checkInstallScript({ layout: { name } }: Deployment, own: readonly PlannedNode[]): DeployFile {
+  return script('check-install.sh', `Fails if another cluster is installed as ${name}. This export would replace its password, scripts and target.`, `cd "$(dirname "$0")"
+TARGET=/etc/systemd/system/${name}.target
+[ -e "$TARGET" ] || exit 0
+refuse() {
+  echo "A cluster ${name} with $1 is installed already. For a second cluster, export with another --name and --first-port. To change this one, stop all its nodes and remove $TARGET; its keys stay." >&2
+  exit 1
+}
+password_in() { [ ! -e "$1/password" ] || tr -d '\\r' < "$1/password"; }
+
+for port in $(grep -o '@[0-9]*' "$TARGET" | tr -d @); do
+  case " ${own.map(({ port }) => port).join(' ')} " in *" $port "*) ;; *) refuse "a node at port $port" ;; esac
+done
+installed=$(password_in /etc/${name}/secrets)
+[ "$installed" = "$(password_in secrets)" ] || refuse 'another password'
+`)
 }
 
 function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
@@ -41,6 +64,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
   const { host, port } = own[0]!
   const secrets = `/etc/${name}/secrets`
   return [
+    checkInstallScript(deployment, own),
     ...inFolder('units', units(deployment, own)),
     ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, [...hostNodeLines(deployment, node), `dir /var/lib/${name}/${node.port}`], secrets) })),
     ...inFolder('scripts', [

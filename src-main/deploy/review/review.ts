@@ -95,9 +95,9 @@ function follow(docker: Docker, files: readonly DeployFile[], chosen: readonly D
   return dockerfile === undefined ? 'redis-conf' : 'dockerfile'
 }
 
-/** Folders that are named by addresses hold one compose file for each machine. */
+/** Folders whose names end in addresses hold one compose file for each machine. */
 function followMachines(docker: Docker, composeFile: DeployFile, files: readonly DeployFile[]): void {
-  const address = /(?<=^|\/)\d+(\.\d+){3}(?=\/)/
+  const address = /(?<=^|[/-])\d+(\.\d+){3}(?=\/)/
   const all = files.filter(({ path }) => path.replace(address, '') === composeFile.path.replace(address, ''))
   for (const file of all) followCompose(all.length === 1 ? docker : new Docker(docker.deployment, address.exec(file.path)?.[0]), file)
 }

@@ -55,7 +55,7 @@
           <label class="field"><span>{text.host}</span><input class="input" data-testid="deploy-host" maxlength="4096" title={text.hostHint} spellcheck="false" placeholder={form.format === 'compose' ? '172.30.0.1' : '127.0.0.1'} bind:value={form.host} /></label>
         </div>
       {/if}
-      {#if form.format === 'systemd' || form.format === 'kubernetes'}
+      {#if form.format === 'systemd' || form.format === 'kubernetes' || (form.format === 'compose' && form.host.includes(','))}
         <label class="field"><span>{text.name}</span><input class="input" data-testid="deploy-name" maxlength="64" spellcheck="false" bind:value={form.name} /></label>
       {/if}
       <ExportOptions />

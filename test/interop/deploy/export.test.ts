@@ -146,6 +146,22 @@ describe.skipIf(isMissing('redis-server', 'exports of a cluster'))('an export of
     expect(readFileSync(join(parent, 'warned/redis-cluster.yaml'), 'utf8')).toMatch(/appendonly yes[^]*image: redis:\d+\.\d+\.\d+\n/)
   })
 
+  it('keeps the version of a source that does not allow INFO, and says what it could not read', async () => {
+    const version = /redis_version:([\d.]+)/.exec(await cluster.nodes[0]!.text('info', 'server'))![1]!
+    await cluster.nodes[0]!.call('acl', 'setuser', 'default', '-info')
+    onTestFinished(async () => void (await cluster.nodes[0]!.call('acl', 'setuser', 'default', '+info')))
+    const { stderr } = await slotscope(['export', 'compose', cluster.address(0), '--out', join(parent, 'no-info')])
+    expect(stderr).toContain(`does not allow INFO, so its modules and its memory in use were not read. The export is for redis ${version}:`)
+    expect(readFileSync(join(parent, 'no-info/compose.yaml'), 'utf8')).toContain(`image: redis:${version}\n`)
+  })
+
+  it('as compose files for several machines has folders that are named after the export', async () => {
+    const folder = await exported('compose', '--announce', '10.0.0.1,10.0.0.2')
+    expect((await run(join(folder, 'make-secrets.sh'), [])).code).toBe(0)
+    expect(readdirSync(join(folder, 'my-cluster-10.0.0.2/secrets'))).toEqual(['password'])
+    expect(readdirSync(await exported('compose', '--announce', '10.0.0.1,10.0.0.2', '--name', 'shop'))).toContain('shop-10.0.0.1')
+  })
+
   it('uses TLS for a planned cluster if --tls is given', async () => {
     expect(readFileSync(join(await exported('redis-conf', '--tls'), 'conf/redis-7000.conf'), 'utf8')).toMatch(/^port 0\ntls-port 7000\n[^]*^tls-cluster yes\ntls-replication yes$/m)
   })

@@ -26,10 +26,16 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
       `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The NetworkPolicy admits this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
     ],
     change: [
-      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops.`,
+      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file; if it has fewer replicas, see below first. Each shard replaces one pod at a time, and a primary fails over before it stops.`,
       apply,
       'After you edit the ConfigMap by hand and apply it, or renew a certificate, restart the pods in the same way:',
       [`kubectl rollout restart statefulset ${selector}`, apply[1]!],
+      `**Before you apply an export with fewer replicas**, remove the pods that it lacks. Otherwise Kubernetes stops them and a pod that stays at once, and the shard can be left without a primary. For each StatefulSet, such as ${names.statefulSet(0)}:`,
+      [
+        '1. Run `CLUSTER FAILOVER` on its pod 0, unless that is the primary, and wait until `ROLE` says `master` there.',
+        '2. Run `kubectl scale statefulset NAME --replicas=PODS`, where PODS counts the primary too, and wait until the other pods are gone.',
+        '3. When all shards are done, apply the new file, and remove the old ids with `slotscope trib forget`.',
+      ].join('\n'),
     ],
     stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.`],
     recover: [
