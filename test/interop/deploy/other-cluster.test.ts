@@ -38,7 +38,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('crea
     await shell(`other/stop.sh\n${SECOND}/start.sh\n${CREATE}\n${FIRST}/cli.sh config set cluster-require-full-coverage no\n${SECOND}/stop.sh\nother/start.sh`)
     await expectRefusal(`${SECOND}:7001 and ${FIRST}:7000 are in different clusters.`)
     expect(await lab.shell(`${FIRST}/wait-ready.sh`, ENV)).toMatchObject({ code: 1, stderr: expect.stringContaining('are in different clusters') as string })
-    await shell('other/cli.sh config set requirepass ""')
+    await shell('other/cli.sh config set protected-mode no requirepass ""')
     await expectRefusal(`Another server has ${SECOND}:7001: it has no password.`)
   })
 
