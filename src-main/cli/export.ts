@@ -4,6 +4,7 @@ import { type Blueprint, DeployRefusal, type Layout, plannedBlueprint } from '..
 import type { DeployFormat } from '../deploy/deploy-data.ts'
 import { DEFAULT_LAYOUT, exportFiles, FORMATS, writeFiles } from '../deploy/export.ts'
 import { blueprintOfPlan, readBlueprint } from '../deploy/read-blueprint.ts'
+import { asciiLower } from '../engine/ascii.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { UsageError } from '../trib/command-line/arguments.ts'
 import { loadPlan } from '../trib/command-line/plan-file.ts'
@@ -77,7 +78,7 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
 
 /** A Compose export for one machine has the name of its folder. So has one for several, or two exports would share their volumes. */
 function defaultName(format: DeployFormat, out: string): string {
-  const ofFolder = basename(resolve(out)).toLowerCase().replaceAll(/[^a-z0-9]+/g, '-').replace(/^(?![a-z])-?/, 'redis-').slice(0, 40).replace(/-$/, '')
+  const ofFolder = asciiLower(basename(resolve(out))).replaceAll(/[^a-z0-9]+/g, '-').replace(/^(?![a-z])-?/, 'redis-').slice(0, 40).replace(/-$/, '')
   return format === 'compose' ? ofFolder : DEFAULT_LAYOUT.name
 }
 
