@@ -46,10 +46,12 @@ export function clusterTarget(program: Command, seed: NodeAddress | undefined, o
     return { seed, credentials: targetCredentials(options, io), path: new NetworkPath({ seeds: [seed], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts }) }
   }
   if (seed !== undefined || name === undefined) return program.error('error: name the cluster by HOST:PORT or by --connection, and not by both')
-  if ((['tls', 'cacert', 'cert', 'key', 'sni', 'insecure'] as const).some((option) => options[option] !== undefined)) return program.error('error: a saved connection has its own settings for TLS, so leave out those options')
   const saved = new ProfileStore(join(appDataFolder(), 'connections.json')).list()
   const profile = saved.find((each) => each.name === name)
   if (profile === undefined) return program.error(`error: no saved connection is called ${JSON.stringify(name)}. There are: ${saved.flatMap((each) => (each.name === undefined ? [] : [JSON.stringify(each.name)])).join(', ') || 'none'}`)
+  const hasTlsOptions = (['tls', 'cacert', 'cert', 'key', 'sni', 'insecure'] as const).some((option) => options[option] !== undefined)
+  if (hasTlsOptions && profile.tls === undefined) return program.error('error: a saved connection has its own settings for TLS, and this one uses none')
+  if (hasTlsOptions) io.stderr.write('Warning: a saved connection has its own settings for TLS, so those options have no effect.\n')
   // The app keeps its secrets in the keychain, which only the app can read.
   const secrets = { password: options.pass ?? (passwordOfEnvironment(io.env) || undefined), sshPassword: io.env['SLOTSCOPE_SSH_PASSWORD'], sshPassphrase: io.env['SLOTSCOPE_SSH_PASSPHRASE'], tlsPassphrase: io.env['SLOTSCOPE_TLS_PASSPHRASE'] }
   const path = pathOfProfile(profile, secrets)

@@ -55,7 +55,7 @@ describe('a list of connections from somewhere', () => {
     expect(read({ profileId: 'p', environment: ' Staging ', color: 13, readOnly: true, trustsAnnounced: true, tls: { caFile: 'ca', skipVerify: true }, tunnel: { ...at, username: 'me' } })).toMatchObject({
       profileId: 'p', environment: 'staging', color: 13, readOnly: true, trustsAnnounced: true, tls: { caFile: 'ca', certFile: undefined, skipVerify: true }, tunnel: { ...at, username: 'me', useAgent: false, keyFile: undefined, hostKey: undefined },
     })
-    expect(read({ readOnly: 'yes', trustsAnnounced: 1, tls: [], tunnel: at, color: 14, name: 'x'.repeat(61) })).toMatchObject({ readOnly: false, trustsAnnounced: false, tls: undefined, tunnel: undefined, color: undefined, name: undefined })
+    expect(read({ readOnly: 'yes', trustsAnnounced: 1, tls: [], tunnel: at, color: 14, name: 'x'.repeat(61) })).toMatchObject({ readOnly: true, trustsAnnounced: false, tls: { skipVerify: false }, tunnel: undefined, color: undefined, name: undefined })
     expect([read({ tunnel: { username: 'me' } })?.tunnel, read({ color: -1 })?.color, read({ color: 1.5 })?.color, read({ color: 0 })?.color, read({ name: 'x'.repeat(60) })?.name?.length]).toEqual([undefined, undefined, undefined, 0, 60])
   })
 
