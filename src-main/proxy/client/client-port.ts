@@ -49,6 +49,8 @@ export class ClientPort implements MemoryUser, ClosingClient {
   readonly presence: Presence
   /** A node has shown that this client needs no further login. */
   hasLogin = false
+  /** When it last got a reply for which it had waited so long that it may have given up on the commands behind it. */
+  lateReplyAtMs = 0
   readonly #parts: PortParts
   readonly #reader: DirectInput
   readonly #input = new ClientInput()
@@ -135,6 +137,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
   answer(turn: Turn, reply: Bytes): void {
     if (this.isClosed) return
     this.#isStalled = false
+    if (this.presence.mayHaveGivenUp) this.lateReplyAtMs = performance.now()
     this.#wasRefused = isError(reply) && (!this.hasLogin || /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply))
     if (this.#wasRefused) this.#parts.closing.release(this)
     this.#output.answer(turn, reply)

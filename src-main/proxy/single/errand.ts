@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
@@ -222,7 +222,9 @@ export class Errand implements Attempt, Waiter {
 
   async #waitFor(other: Write): Promise<void> {
     const changed = other.changed.then(() => true)
-    while (!this.sender.port.presence.isGone && !other.isStalled) if (await inTime(changed, MOST_PAUSE_MS)) return
+    while (!this.sender.port.presence.isGone && !other.isStalled) if (await inTime(changed, MOST_PAUSE_MS)) break
+    // The other client's next write may be earlier too, and is listed only now.
+    await nextTurn()
   }
 
   async #retryToEnd(): Promise<Bytes> {

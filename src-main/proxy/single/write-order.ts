@@ -2,13 +2,15 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { errorReply } from '../replies.ts'
 import type { ChangeKind } from './change.ts'
 import { LaterWrites } from './later-writes.ts'
-import type { Write } from './write.ts'
+import type { Write, Writer } from './write.ts'
 
 export const OVERTAKEN_BY_OTHER = errorReply('TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It has not run.')
 export const OVERTAKEN_IN_PART = errorReply('TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It may have run in part.')
 
 /** Commands that arrive within this time are simply concurrent. */
 const CONCURRENT_MS = 100
+/** Other clients wait at least so long for one that has closed. What they write afterwards is later, however soon it came. */
+const OVERDUE_MS = 1000
 /** Each listed key takes memory that the budget doesn't count. A write with more is listed under its slot. */
 const MOST_LISTED_KEYS = 16
 /** In place of the slot, for a write that has none. */
@@ -34,7 +36,7 @@ type Place = Bytes | number
  */
 export class WriteOrder {
   /** The writes that are under way or being retried, by place and writer, in the order of their arrival. */
-  readonly #open = new Map<Place, Map<object, Write[]>>()
+  readonly #open = new Map<Place, Map<Writer, Write[]>>()
   readonly #later: LaterWrites
 
   constructor(sizeBytes: number) {
@@ -46,7 +48,7 @@ export class WriteOrder {
     write.isListed = true
     for (const place of placesOf(write)) {
       let byWriter = this.#open.get(place)
-      if (byWriter === undefined) this.#open.set(place, (byWriter = new Map<object, Write[]>()))
+      if (byWriter === undefined) this.#open.set(place, (byWriter = new Map<Writer, Write[]>()))
       const own = byWriter.get(write.writer)
       if (own === undefined) byWriter.set(write.writer, [write])
       else if (write.arrivedAtMs < own.at(-1)!.arrivedAtMs) own.unshift(write)
@@ -97,12 +99,13 @@ export class WriteOrder {
   }
 
   /** Whether it would overwrite a later write, or change a value that one has set. */
-  #isOvertaken({ changes, isFlush, arrivedAtMs }: Write): boolean {
-    const limitMs = arrivedAtMs + CONCURRENT_MS
+  #isOvertaken(write: Write): boolean {
+    const { changes, isFlush, mayReplaceAll } = write
+    const limitMs = concurrentUntilMs(write)
     if (isFlush) return this.#later.anyAtMs > limitMs
     const isLater = (kind: keyof typeof KINDS, key: Bytes): boolean => this.#later.lastArrivalMs(KINDS[kind], key) > limitMs
     return changes.some(({ kind, keys, elements }) => (
-      keys.some((key) => CONFLICTS[kind].some((other) => isLater(other, key))) || elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`))
+      keys.some((key) => CONFLICTS[mayReplaceAll ? 'replace' : kind].some((other) => isLater(other, key))) || elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`))
     ))
   }
 }
@@ -116,7 +119,11 @@ function slotOf({ slot }: Write): number {
 }
 
 function isAfter(one: Write, other: Write): boolean {
-  return one.arrivedAtMs - other.arrivedAtMs > CONCURRENT_MS
+  return one.arrivedAtMs > concurrentUntilMs(other)
+}
+
+function concurrentUntilMs({ arrivedAtMs, writer }: Write): number {
+  return writer.presence.hasSentAll && performance.now() - arrivedAtMs > OVERDUE_MS ? arrivedAtMs : arrivedAtMs + CONCURRENT_MS
 }
 
 /** FLUSHALL goes to each primary by itself, and of some commands only a node knows the slot. */
@@ -134,5 +141,5 @@ function firstBefore(write: Write, others: readonly Write[]): Write | undefined 
 function sentAfter(write: Write, others: readonly Write[]): Write | undefined {
   if (!isAfter(others.at(-1)!, write)) return undefined
   const onlyAdds = ({ changes }: Write): boolean => changes.every(({ kind }) => kind === 'add')
-  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && !(onlyAdds(write) && onlyAdds(other)))
+  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && (write.mayReplaceAll || !onlyAdds(write) || !onlyAdds(other)))
 }

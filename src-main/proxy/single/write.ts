@@ -1,15 +1,17 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { CommandFacts } from '../command-facts.ts'
+import type { ClientPort } from '../client/client-port.ts'
+import { type CommandFacts, isScript } from '../command-facts.ts'
 import type { NodeLink } from '../node-link.ts'
 import { type Change, changeOf } from './change.ts'
 
 const MOST_SILENCE_MS = 30_000
 
+export type Writer = Pick<ClientPort, 'lateReplyAtMs' | 'presence'>
+
 /** A command or transaction that changes keys. */
 export class Write {
-  /** Stands for its client. */
-  readonly writer: object
+  readonly writer: Writer
   /** When it reached the proxy. */
   readonly arrivedAtMs: number
   readonly changes: readonly Change[]
@@ -22,20 +24,22 @@ export class Write {
   /** The link that it was sent on, until its outcome is there. */
   sentOn: NodeLink | undefined
   isListed = false
+  readonly #hasScript: boolean
   #sentAtMs = 0
   #change: PromiseWithResolvers<void> | undefined
 
-  private constructor(commands: readonly CommandFacts[], writer: object, arrivedAtMs: number) {
+  private constructor(commands: readonly CommandFacts[], writer: Writer, arrivedAtMs: number) {
     this.writer = writer
     this.arrivedAtMs = arrivedAtMs
     this.changes = commands.filter(({ isRead }) => !isRead).map(changeOf)
     this.keys = this.changes.length === 1 ? this.changes[0]!.keys : this.changes.flatMap(({ keys }) => keys)
     this.isFlush = commands.some(({ name }) => name === 'flushall' || name === 'flushdb')
     this.slot = commands.find(({ slot }) => slot !== undefined)?.slot
+    this.#hasScript = commands.some(({ name, isRead }) => isScript(name) && !isRead)
   }
 
   /** @returns undefined if the commands change no key */
-  static of(commands: readonly CommandFacts[], writer: object, arrivedAtMs: number): Write | undefined {
+  static of(commands: readonly CommandFacts[], writer: Writer, arrivedAtMs: number): Write | undefined {
     const write = commands.every(({ isRead }) => isRead) ? undefined : new Write(commands, writer, arrivedAtMs)
     return write !== undefined && (write.isFlush || write.keys.length > 0) ? write : undefined
   }
@@ -48,6 +52,11 @@ export class Write {
   /** It was sent, and its outcome may never show: its client doesn't read, or its link has been silent for longer than a failover takes. */
   get isStalled(): boolean {
     return this.sentOn !== undefined && (this.sentOn.isPaused || performance.now() - this.#sentAtMs > MOST_SILENCE_MS)
+  }
+
+  /** Nobody knows what a script does. It counts as adding, as those of queues do, unless its client may have given up on it. */
+  get mayReplaceAll(): boolean {
+    return this.#hasScript && this.writer.lateReplyAtMs > this.arrivedAtMs
   }
 
   noteSent(link: NodeLink): void {

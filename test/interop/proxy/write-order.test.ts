@@ -15,6 +15,8 @@ async function start(replicas: number, ...extra: string[]) {
   return { nodes: cluster.nodes, proxy, connect: () => clientAt(proxy.port) }
 }
 
+const setByScript = (key: string, value: string): string[] => ['EVAL', 'return redis.call("SET", KEYS[1], ARGV[1])', '1', key, value]
+
 describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'))('a single endpoint', () => {
   it('runs writes and scripts that have all waited for a failover in the order in which they came', async () => {
     const { nodes, connect } = await start(1)
@@ -47,6 +49,34 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
       await first.read(lines.length)
       expect([lines, await second.read(1), await second.ask(`GET ${key}`)]).toEqual([lines, ['+OK'], '$3\r\nnew'])
     }
+  })
+
+  it('lets no script that has waited for another shard undo a later script', async () => {
+    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { child } = nodes[2]!.process
+    onTestFinished(() => void child.kill('SIGCONT'))
+    const [held, other] = [connect(), connect()]
+    child.kill('SIGSTOP')
+    held.write('GET a', setByScript('c', 'old'), 'INCR {c}count')
+    await delay(500)
+    await other.say(setByScript('c', 'new'), 'INCR {c}count')
+    child.kill('SIGCONT')
+    expect([(await held.read(3)).slice(1), await other.ask('GET c')]).toEqual([[expect.stringMatching(/^-TRYAGAIN/), ':2'], '$3\r\nnew'])
+  })
+
+  it('runs all scripts that have waited for their own shard before a later one', async () => {
+    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { child } = nodes[2]!.process
+    onTestFinished(() => void child.kill('SIGCONT'))
+    const [held, other] = [connect(), connect()]
+    await Promise.all([held.ask('GET a'), other.ask('GET a')])
+    child.kill('SIGSTOP')
+    held.write(...Array.from({ length: 20 }, () => setByScript('a', 'old')))
+    await delay(500)
+    other.write(setByScript('a', 'new'))
+    await delay(200)
+    child.kill('SIGCONT')
+    expect([new Set([...(await held.read(20)), ...(await other.read(1))]), await other.ask('GET a')]).toEqual([new Set(['+OK']), '$3\r\nnew'])
   })
 
   it('lets the end of a long pipeline undo no later write, although no node is slow', async () => {
