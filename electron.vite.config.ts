@@ -82,7 +82,8 @@ export default defineConfig({
         },
         // Optional native accelerators of ws and ssh2; they do without them.
         external: ['bufferutil', 'utf-8-validate', 'cpu-features', /sshcrypto\.node$/],
-        output: { chunkFileNames: '[name]-[hash].js' },
+        // Comments are a fifth of what Node would read at each start.
+        output: { chunkFileNames: '[name]-[hash].js', comments: { legal: true, annotation: false, jsdoc: false } },
       },
     },
     plugins: [luaBinary(), testingEntry()],

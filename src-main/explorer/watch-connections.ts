@@ -3,7 +3,7 @@ import { ConnectFailure } from './connect-failure.ts'
 import type { NetworkPath } from './connect/network-path.ts'
 import type { Credentials } from './credentials.ts'
 import type { NodeAddress } from './hop-trace.ts'
-import { WatchConnection } from './watch-connection.ts'
+import type { WatchConnection } from './watch-connection.ts'
 
 export interface WatchConnectionsOptions {
   readonly path: NetworkPath
@@ -38,6 +38,8 @@ export class WatchConnections {
   async open(address: NodeAddress): Promise<WatchConnection> {
     const { path } = this.#options
     if (path.isForeign(address)) throw new ConnectFailure('foreign', address, '')
+    // Loading ioredis would delay every start of the app.
+    const { WatchConnection } = await import('./watch-connection.ts')
     const opened = await WatchConnection.open({ address, ...this.#options })
     if (this.#closed) opened.close()
     return opened

@@ -2,9 +2,7 @@ import type { DrillAnswers } from '../contract/drills.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { Emit } from '../contract/session.ts'
 import type { Run, RunSettings } from '../drills/drill-data.ts'
-import { builtInDrills, listingOf } from '../drills/drill/drill-list.ts'
-import { playOf } from '../drills/plays.ts'
-import { Rehearsal, type Theatre } from '../drills/rehearsal.ts'
+import type { Rehearsal, Theatre } from '../drills/rehearsal.ts'
 import { textOfBrowser } from '../explorer/user-text.ts'
 import type { CallTable } from './call-table.ts'
 import { readable } from './refusals.ts'
@@ -39,6 +37,7 @@ export class Rehearsals {
   }
 
   async start(settings: RunSettings): Promise<Run> {
+    const [{ playOf }, { Rehearsal }] = await Promise.all([import('../drills/plays.ts'), import('../drills/rehearsal.ts')])
     // A drill that can't be read leaves the run before it as it is.
     readable(() => playOf(settings))
     this.#refuseWhileOneRuns()
@@ -65,10 +64,14 @@ export class Rehearsals {
   }
 }
 
+/** Drills and their YAML parser are loaded at the first call, so that the app starts sooner. */
 export function drillCalls(rehearsals: Rehearsals): CallTable<keyof DrillAnswers> {
   return {
-    'drill.list': () => builtInDrills(),
-    'drill.read': ({ yaml }) => readable(() => listingOf('', textOfBrowser(yaml))),
+    'drill.list': async () => (await import('../drills/drill/drill-list.ts')).builtInDrills(),
+    'drill.read': async ({ yaml }) => {
+      const { listingOf } = await import('../drills/drill/drill-list.ts')
+      return readable(() => listingOf('', textOfBrowser(yaml)))
+    },
     'drill.start': (settings) => rehearsals.start(settings),
     'drill.runs': () => rehearsals.runs,
     'drill.act': ({ runId }) => {

@@ -3,7 +3,7 @@ import { Refusal } from '../contract/errors.ts'
 import type { ProxyAnswers, ProxyState } from '../contract/proxy.ts'
 import { readTlsSettings } from '../explorer/connect/tls-files.ts'
 import type { ListenTls } from '../proxy/listener.ts'
-import { ClusterProxy } from '../proxy/proxy.ts'
+import type { ClusterProxy } from '../proxy/proxy.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
 import { readable, refusing } from './refusals.ts'
@@ -69,6 +69,7 @@ export class Proxies {
     const { access: { seed, credentials, path }, watch, traceLog } = this.#connections.get(connectionId)
     const place = { host: '127.0.0.1', port, tls: tls && readable(() => readTlsSettings(tls) as ListenTls) }
     const login = lendsLogin ? ({ kind: 'lent', password } as const) : ({ kind: 'own' } as const)
+    const { ClusterProxy } = await import('../proxy/proxy.ts')
     return refusing(ClusterProxy.start({ seed, credentials, path: path!, mode, place, login, maxMemoryMb, directory: watch, onTrace: (trace) => traceLog.record(trace) }))
   }
 }
