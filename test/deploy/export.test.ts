@@ -116,8 +116,8 @@ describe('pods', () => {
     expect([namesOf({}), namesOf({ withMetrics: true })]).toEqual([['server'], ['server', 'metrics']])
   })
 
-  it('are failed over and removed before an export with fewer replicas is applied, says the README', () => {
-    expect(exported('kubernetes').find(({ path }) => path === 'README.md')!.text).toMatch(/fewer replicas[^]*1\. Run `CLUSTER FAILOVER`.*\n2\. Run `kubectl scale.*\n3\. .*apply/)
+  it.each([[3, 0], [3, 2], [4, 1]])('are not replaced by an export with %i shards and %i replicas', (shardCount, replicaCount) => {
+    expect(setOf(plannedBlueprint(shardCount, replicaCount)).spec!.template).toEqual(setOf(plannedBlueprint(3, 1)).spec!.template)
   })
 
   it('need no Job, whose template a second apply could not change', () => {
@@ -134,12 +134,12 @@ describe('pods', () => {
     expect(textOf('kubernetes', PLANNED, layout)).toContain(`kind: ConfigMap\nmetadata:\n  name: ${String(configMapOf(layout))}\n`)
   })
 
-  it('of different shards share no port, and the service and the network policy reach them all', () => {
+  it('of different shards share no port, and the service and the network policies reach them all', () => {
     const documents = parseAllDocuments(exported('kubernetes')[0]!.text).map((document) => document.toJS())
     const specsOf = (kind: string) => documents.filter((document) => document.kind === kind).map(({ spec }) => spec)
     expect(specsOf('StatefulSet').map(({ template }) => template.spec.containers[0].ports)).toEqual([0, 1, 2].map((shard) => [{ name: 'client', containerPort: 6379 + shard }, { name: 'bus', containerPort: 16379 + shard }]))
     expect(specsOf('Service')[1].ports).toEqual([{ name: 'client', port: 6379, targetPort: 'client' }])
-    expect(specsOf('NetworkPolicy')[0].ingress).toMatchObject([16379, 6379].map((first) => ({ ports: [0, 1, 2].map((shard) => ({ port: first + shard })) })))
+    expect(specsOf('NetworkPolicy')).toMatchObject([0, 1, 2].map((shard) => ({ podSelector: { matchLabels: { shard: String(shard) } }, ingress: [16379, 6379].map((first) => ({ ports: [{ port: first + shard }] })) })))
   })
 
   it('run the server of their image', () => {

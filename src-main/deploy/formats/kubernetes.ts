@@ -6,7 +6,7 @@ import { warnIf } from '../warnings.ts'
 import { confText, protectedModeLine, yamlText } from './common-text.ts'
 import { kubernetesManual } from './kubernetes/manual.ts'
 import { namesOf, PORTS, portsOf, TLS_FOLDER } from './kubernetes/names.ts'
-import { podScripts } from './kubernetes/pod-scripts.ts'
+import { podScripts, shardsTable } from './kubernetes/pod-scripts.ts'
 import { sizesOf } from './kubernetes/sizes.ts'
 import { statefulSet } from './kubernetes/stateful-set.ts'
 import { readme } from './readme.ts'
@@ -31,7 +31,8 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
     { apiVersion: 'v1', kind: 'Service', metadata: { name: nodesService, labels }, spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: [client, { name: 'bus', port: PORTS.bus, targetPort: 'bus' }] } },
     { apiVersion: 'v1', kind: 'Service', metadata: { name: clientService, labels }, spec: { selector: labels, ports: [client] } },
     { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: nodesService, labels }, spec: { maxUnavailable: 1, selector: { matchLabels: labels } } },
-    networkPolicy(deployment),
+    // An apply leaves a shard that the file lacks running, so each has its own copy of what depends on the shards.
+    ...deployment.shards.flatMap((_, shard) => [shardsConfigMap(deployment, shard), networkPolicy(deployment, shard)]),
     ...deployment.shards.map((_, shard) => statefulSet(deployment, shard, sized, configMap)),
   ]
   return [
@@ -41,15 +42,21 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   ]
 }
 
+/** Its name is fixed, so another number of replicas or shards restarts no pod. */
+function shardsConfigMap(deployment: Deployment, shard: number): unknown {
+  const names = namesOf(deployment)
+  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: names.statefulSet(shard), labels: names.labels }, data: { shards: shardsTable(deployment) } }
+}
+
 /** The bus has no password, so only the cluster's own pods may reach it. */
-function networkPolicy(deployment: Deployment): unknown {
-  const { nodesService, clientService, labels } = namesOf(deployment)
-  // Not every network plugin knows named ports or ranges.
-  const ports = deployment.shards.map((_, shard) => portsOf(shard))
+function networkPolicy(deployment: Deployment, shard: number): unknown {
+  const { statefulSet: nameOf, clientService, labels } = namesOf(deployment)
+  // Not every network plugin knows named ports.
+  const { bus, client } = portsOf(shard)
   const ingress = [
-    { from: [{ podSelector: { matchLabels: labels } }], ports: ports.map(({ bus }) => ({ port: bus })) },
-    { from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [clientService]: 'true' } } }], ports: ports.map(({ client }) => ({ port: client })) },
+    { from: [{ podSelector: { matchLabels: labels } }], ports: [{ port: bus }] },
+    { from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [clientService]: 'true' } } }], ports: [{ port: client }] },
     ...(deployment.layout.withMetrics === true ? [{ from: [{ namespaceSelector: {} }], ports: [{ port: PORTS.metrics }] }] : []),
   ]
-  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: nodesService, labels }, spec: { podSelector: { matchLabels: labels }, policyTypes: ['Ingress'], ingress } }
+  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: nameOf(shard), labels }, spec: { podSelector: { matchLabels: { ...labels, shard: String(shard) } }, policyTypes: ['Ingress'], ingress } }
 }

@@ -101,7 +101,8 @@ export interface StopTimes {
   readonly drainSeconds: number
 }
 
-export function preStopScript({ replicaSeconds, drainSeconds }: StopTimes): DeployFile {
+/** @param first lines that run before the node hands over */
+export function preStopScript({ replicaSeconds, drainSeconds }: StopTimes, first = ''): DeployFile {
   return clusterScript('pre-stop.sh', 'pre-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
 check_node "$self"
 ! ask "$self" ping | grep -q 'Connection refused' || exit 0
@@ -128,7 +129,7 @@ hand_over() {
 why_open() { [ -z "$(open_slots "$self")" ] || echo " A slot is being moved there. Let that end, or run: slotscope trib fix"; }
 must_hand_over() { within ${replicaSeconds} hand_over || fail "No replica that is in sync has taken over from $self.$(why_open)"; }
 
-must_hand_over
+${first}must_hand_over
 # The setting tells a primary that stops at the same time not to choose this node. It is taken back if the script does not finish.
 trap 'ask "$self" config set cluster-replica-no-failover no >/dev/null' EXIT
 trap 'exit 1' HUP INT TERM

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
@@ -48,6 +48,22 @@ class Release {
   async shellWithExec(commands: string): Promise<string> {
     this.lab.addStandIn('kubectl-exec', ([, pod, ...rest]) => this.kubelet.pod(pod!.replace('pod/', '')).exec(rest.slice(rest.indexOf('--') + 1)))
     return this.shell(`kubectl() { if [ "$1" = exec ]; then '${this.lab.shared}/bin/kubectl-exec' "$@"; else command kubectl "$@"; fi; }\n${commands}`)
+  }
+
+  /** Applies a planned export with these options over the running one. */
+  async applyPlan(...args: string[]): Promise<void> {
+    const folder = mkdtempSync(join(this.lab.parent, 'plan-'))
+    expectSuccess(await slotscope(['export', 'kubernetes', '--out', folder, '--name', 'shop', ...args]))
+    await this.shell(`kubectl apply -f '${folder}/shop.yaml'`)
+  }
+
+  async startPlan(...args: string[]): Promise<void> {
+    mkdirSync(this.lab.folder)
+    await plane.addNamespace(this.#namespace, 9)
+    await this.shell('kubectl create secret generic shop --from-literal=password="$REDIS_PASSWORD"')
+    await this.applyPlan(...args)
+    await this.shell('kubectl rollout status statefulset --timeout=3m')
+    await this.application.fill()
   }
 
   async ask(pod: PaperPod, ...words: string[]): Promise<string> {
@@ -232,6 +248,50 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       expect(await application.countKeys()).toBe(1000 - lostCount)
       await application.fill()
       await release.untilCopied()
+    } finally {
+      await release.close()
+    }
+  })
+
+  it.runIf(IS_THOROUGH).each(KINDS)('on %s, an export with more or fewer shards or replicas restarts no pod, and keeps the keys', SLOW, async (kind) => {
+    const release = new Release(kind, `${kind}-shape`)
+    try {
+      release.showLogsOnFailure()
+      const { kubelet, application } = release
+      await release.startPlan('--no-persistence')
+      await release.ask(kubelet.pod('shop-shard-0-1'), 'cluster', 'failover')
+      await until('a pod that will be removed is a primary', async () => (await release.primaryOf(0)) === kubelet.pod('shop-shard-0-1'))
+      await application.expectUndisturbedBy(async () => {
+        await release.applyPlan('--no-persistence', '--masters', '4')
+        await release.untilReady(8)
+        await release.applyPlan('--no-persistence', '--replicas', '0')
+        await until('three replicas are gone', () => kubelet.pods.length === 5, 100_000)
+      })
+      expect([kubelet.history.length, kubelet.history.flatMap(({ troubles }) => troubles)]).toEqual([8, []])
+      expect(await release.ask(kubelet.pod('shop-shard-3-0'), 'cluster', 'nodes')).toMatch(/myself,master .* connected$/m)
+      expect(await release.shell('kubectl get networkpolicy -o jsonpath={..port}'), 'the shard that the export lacks stays in reach').toContain('16382 6382')
+    } finally {
+      await release.close()
+    }
+  })
+
+  it.runIf(IS_THOROUGH).each(KINDS)('on %s, an export with fewer replicas and another image leaves each shard to the pod that stays', SLOW, async (kind) => {
+    const release = new Release(kind, `${kind}-fewer`)
+    try {
+      release.showLogsOnFailure()
+      const { kubelet, application } = release
+      await release.startPlan()
+      await release.ask(kubelet.pod('shop-shard-0-1'), 'cluster', 'failover')
+      await until('a pod that will be removed is a primary', async () => (await release.primaryOf(0)) === kubelet.pod('shop-shard-0-1'))
+      const [staying, removed] = ['-0', '-1'].map((end) => kubelet.pods.filter(({ object }) => object.metadata.name.endsWith(end)))
+      await application.expectUndisturbedBy(async () => {
+        await release.applyPlan('--replicas', '0', '--image', 'redis:8.8.0')
+        await until('the removed pods are gone', () => !removed!.some((pod) => kubelet.pods.includes(pod)), 100_000)
+        for (const pod of staying!) expect(await release.ask(pod, 'role')).toMatch(/^master/)
+      })
+      await until('the other pods are replaced', () => !staying!.some((pod) => kubelet.pods.includes(pod)), 150_000)
+      await release.untilReady(3)
+      expect([await application.countKeys(), removed!.flatMap(({ troubles }) => troubles)]).toEqual([1000, []])
     } finally {
       await release.close()
     }

@@ -165,6 +165,22 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     expect([await application.countKeys(), await shell('grep -l unsaved data/7003/unsynced-* | wc -l')]).toEqual([1000, '2\n'])
   })
 
+  it.skipIf(isKindMissing('valkey-9', WHAT))('needs no hold on Valkey 9.1, whose replica has saved a full sync as soon as its link is up', SLOW, async () => {
+    const { lab, env, shell, application } = await startedPlan('valkey-9')
+    await shell('./stop.sh 7003')
+    await application.fill()
+    // No rewrite could end in time.
+    lab.edit('conf/redis-7003.conf', 'appendonly yes', 'appendonly yes\nrdb-key-save-delay 1000000')
+    await shell('./start.sh 7003')
+    await until('the replica has the keys in memory', async () => (await shell('./cli.sh -p 7003 info replication')).includes('master_link_status:up'))
+    await shell('./cli.sh set {b}late after-sync')
+    await until('the write is in a file', async () => (await lab.shell('grep -rq after-sync data/7003')).code === 0)
+    await shell('kill -9 $(cat data/7003/redis.pid) $(cat data/7000/redis.pid)\nmv data/7000 lost')
+    lab.edit('conf/redis-7003.conf', 'rdb-key-save-delay 1000000', '')
+    await lab.follow('Start', env)
+    expect([await application.countKeys(), await shell('./cli.sh get {b}late'), await shell('./cli.sh -p 7003 role')]).toEqual([1000, 'after-sync\n', expect.stringMatching(/^master/)])
+  })
+
   it.runIf(IS_THOROUGH).each(KINDS.conf)('promotes the replica with the highest offset, and none if they have restarted, on %s', SLOW, async (kind) => {
     const { lab, env, shell, application } = await startedPlan(kind, ['--replicas', '2'])
     const portsOf = async (primary: number): Promise<string[]> => [...(await shell(`./cli.sh -p ${primary} info replication`)).matchAll(/port=(\d+)/g)].map(([, port]) => port!).sort()

@@ -23,19 +23,14 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     ],
     connect: [
       [`kubectl exec -it ${names.statefulSet(0)}-0 -c server -- sh ${CONF_FOLDER}/cli.sh`],
-      `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The NetworkPolicy admits this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
+      `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The network policies admit this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
     ],
     change: [
-      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file; if it has fewer replicas, see below first. Each shard replaces one pod at a time, and a primary fails over before it stops.`,
+      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops.`,
       apply,
       'After you edit the ConfigMap by hand and apply it, or renew a certificate, restart the pods in the same way:',
       [`kubectl rollout restart statefulset ${selector}`, apply[1]!],
-      `**Before you apply an export with fewer replicas**, remove the pods that it lacks. Otherwise Kubernetes stops them and a pod that stays at once, and the shard can be left without a primary. For each StatefulSet, such as ${names.statefulSet(0)}:`,
-      [
-        '1. Run `CLUSTER FAILOVER` on its pod 0, unless that is the primary, and wait until `ROLE` says `master` there.',
-        '2. Run `kubectl scale statefulset NAME --replicas=PODS`, where PODS counts the primary too, and wait until the other pods are gone.',
-        '3. When all shards are done, apply the new file, and remove the old ids with `slotscope trib forget`.',
-      ].join('\n'),
+      'Another number of replicas or shards alone restarts no pod. A pod that is removed first hands its slots to one that stays, so apply fewer replicas only while all pods are ready. Then remove the old ids with `slotscope trib forget`, and delete the volume claims of those pods. If a shard is left without a primary, apply the earlier file: the last writes may be on such a volume.',
     ],
     stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.`],
     recover: [
@@ -50,8 +45,8 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
       'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
       'Pods find each other by name at each start, so all may come back at new addresses.',
       'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
-      'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when the rollout has ended.',
-      'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. Move all slots off a shard before you delete it.',
+      'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when no StatefulSet names it and the rollout has ended.',
+      'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. A shard that a new file lacks keeps running, unless you apply with `--prune`. Move all slots off it before you delete its StatefulSet, ConfigMap and NetworkPolicy, which have the same name.',
       ...(needsPassword ? ['Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.'] : []),
     ],
   }

@@ -3,6 +3,7 @@ import type { Deployment } from '../../deployment.ts'
 /** Of the services and the first shard. */
 export const PORTS = { client: 6379, bus: 16379, metrics: 9121 } as const
 export const CONF_FOLDER = '/etc/cluster'
+export const SHARDS_FOLDER = '/etc/cluster-shards'
 export const TLS_FOLDER = '/etc/cluster-tls'
 export const INSTANCE_LABEL = 'app.kubernetes.io/instance'
 

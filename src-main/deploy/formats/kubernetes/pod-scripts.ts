@@ -4,12 +4,29 @@ import { rangeWords } from '../../scripts/create-script.ts'
 import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
 import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, exitWithKeys, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
-import { namesOf, PORTS, TLS_FOLDER } from './names.ts'
+import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 
 /** A StatefulSet replaces a replica that is gone, so its primary waits for it. */
 const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
 /** Time for pre-stop.sh to fail over, and for the server to save. A long rewrite of the append-only file is cut off. */
 export const GRACE_SECONDS = 180
+
+/** With the times above, the wait fits into the grace period. */
+const WAIT_FOR_TURN = `# An apply can remove a shard's last pods and replace another one at the same moment. So pods that stop together do it from the highest number down,
+# and the slots end up with one whose volume stays in use. The server's title tells the others.
+number=\${POD_NAME##*-}
+has_turn() {
+  for mate in $(ask "$self" cluster nodes | awk -v port=":\${self##*:}@" 'index($2, port) && $3 !~ /myself|fail|noaddr/ { sub(/@.*/, "", $2); print $2 }'); do
+    other=$(ask "$mate" config get proc-title-template | sed -n 's/.* stopping pod //p')
+    [ "\${other:-0}" -le "$number" ] || return 1
+  done
+}
+(must "$self" config set proc-title-template "{title} stopping pod $number") || echo 'The other pods will not wait for this one.'
+# Their hooks may start a little later.
+sleep 3
+within 90 has_turn || echo 'A pod with a higher number is still stopping.'
+
+`
 
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
 export function podScripts(deployment: Deployment): DeployFile[] {
@@ -19,17 +36,22 @@ export function podScripts(deployment: Deployment): DeployFile[] {
     allowSyncsScript(),
     JOIN,
     probeScript(),
-    preStopScript(STOP_TIMES),
+    preStopScript(STOP_TIMES, WAIT_FOR_TURN),
     cliScript('127.0.0.1', '"${SELF##*:}"', '. "$HERE/pods.sh"\n'),
     podsScript(deployment),
     commonScript(deployment, TLS_FOLDER),
   ]
 }
 
+/** What `shards` in pods.sh reads. */
+export function shardsTable(deployment: Deployment): string {
+  return deployment.shards.map((shard, index) => `${namesOf(deployment).statefulSet(index)} ${shard.replicaCount + 1} ${rangeWords(shard)}\n`).join('')
+}
+
 function podsScript(deployment: Deployment): DeployFile {
-  const { statefulSet, nodesService } = namesOf(deployment)
-  const text = `# The StatefulSet of each shard, its number of pods, and the slots that it gets when the cluster is created.
-SHARDS='${deployment.shards.map((shard, index) => `${statefulSet(index)} ${shard.replicaCount + 1} ${rangeWords(shard)}`).join('\n')}'
+  const { nodesService } = namesOf(deployment)
+  const text = `# The StatefulSet of each shard, its number of pods, and the slots that it gets when the cluster is created. An apply changes this in running pods.
+shards() { cat ${SHARDS_FOLDER}/shards; }
 SHARD=\${POD_NAME%-*}
 
 # port_of POD
@@ -37,7 +59,7 @@ port_of() (shard=\${1%-*}; echo $((${PORTS.client} + \${shard##*-})))
 SELF=127.0.0.1:$(port_of "$POD_NAME")
 
 # other_pods [SHARD]
-other_pods() { echo "$SHARDS" | awk -v only="\${1:-}" -v self="$POD_NAME" 'only == "" || $1 == only { for (n = 0; n < $2; n++) if ($1 "-" n != self) print $1 "-" n }'; }
+other_pods() { shards | awk -v only="\${1:-}" -v self="$POD_NAME" 'only == "" || $1 == only { for (n = 0; n < $2; n++) if ($1 "-" n != self) print $1 "-" n }'; }
 
 # The address of a pod that answers. DNS may still give an address that another pod has by now, so the node must state the pod's name.
 node_of() (
@@ -77,7 +99,6 @@ done
 }
 
 const JOIN = clusterScript('join.sh', 'Runs beside the server until it knows all pods at their present addresses, and has its place in its shard.', `. "$HERE/pods.sh"
-RANGES=$(echo "$SHARDS" | awk -v shard="$SHARD" '$1 == shard { $1 = $2 = ""; print }')
 
 # Sets NODES to the pods that answer, and MISSING to those that this node does not know at their address yet.
 meet_all() {
@@ -118,7 +139,8 @@ take_place() {
   first_id=$(ask "$first" cluster myid)
   for node in $mates; do case $(primary_of "$node") in - | "$first_id") ;; *) replace_lost_primary "$ids" $mates; return 1 ;; esac; done
   if [ "$POD_NAME" != "$SHARD-0" ]; then follow "$first"; return; fi
-  are_slots_free $RANGES && add_slots "$SELF" $RANGES && echo "This pod now serves the slots$RANGES."
+  ranges=$(shards | awk -v shard="$SHARD" '$1 == shard { $1 = $2 = ""; print }')
+  are_slots_free $ranges && add_slots "$SELF" $ranges && echo "This pod now serves the slots$ranges."
 }
 
 has_loaded() { ask "$SELF" ping | grep -qx PONG; }

@@ -1,6 +1,6 @@
 import type { Deployment } from '../../deployment.ts'
 import { asOptions, IMAGE_UID, portLines } from '../common-text.ts'
-import { CONF_FOLDER, namesOf, PORTS, portsOf, TLS_FOLDER } from './names.ts'
+import { CONF_FOLDER, namesOf, PORTS, portsOf, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 import { GRACE_SECONDS } from './pod-scripts.ts'
 import type { Sized } from './sizes.ts'
 
@@ -31,7 +31,7 @@ export function statefulSet(deployment: Deployment, shard: number, sized: Sized,
     // Pods with the same number are primaries at the same time, and no host should have most of those.
     topologySpreadConstraints: [{ maxSkew: 1, topologyKey: HOST_KEY, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: names.labels }, matchLabelKeys: ['apps.kubernetes.io/pod-index'] }],
     containers: [serverContainer(deployment, shard, sized), ...(layout.withMetrics === true ? [metricsContainer(deployment, shard)] : [])],
-    volumes: [{ name: 'conf', configMap: { name: configMap } }, ...(tls === undefined ? [] : [{ name: 'tls', secret: { secretName: names.tlsSecret, defaultMode: 0o440 } }])],
+    volumes: [{ name: 'conf', configMap: { name: configMap } }, { name: 'shards', configMap: { name: names.statefulSet(shard) } }, ...(tls === undefined ? [] : [{ name: 'tls', secret: { secretName: names.tlsSecret, defaultMode: 0o440 } }])],
   }
   return {
     apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: names.statefulSet(shard), labels },
@@ -70,7 +70,7 @@ function serverContainer(deployment: Deployment, shard: number, { memory }: Size
     livenessProbe: { ...exec('probe.sh', 'live', String(ports.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
     lifecycle: { preStop: exec('pre-stop.sh', `127.0.0.1:${ports.client}`) },
     securityContext: CONTAINER_SECURITY,
-    volumeMounts: [{ name: 'conf', mountPath: CONF_FOLDER, readOnly: true }, { name: 'data', mountPath: '/data' }, ...tlsMounts(deployment)],
+    volumeMounts: [{ name: 'conf', mountPath: CONF_FOLDER, readOnly: true }, { name: 'shards', mountPath: SHARDS_FOLDER, readOnly: true }, { name: 'data', mountPath: '/data' }, ...tlsMounts(deployment)],
   }
 }
 
