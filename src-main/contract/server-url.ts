@@ -131,6 +131,8 @@ class UrlParts {
   takeParameter(pair: string): void {
     const [given, value] = splitAt(pair, '=')
     const name = given.replace(/[_-]/g, '')
+    // Lettuce also separates parameters by semicolons, and people append a second question mark.
+    if (/[;?]/.test(pair) && !/password|^user/i.test(name)) return pair.split(/[;?]/).filter((each) => each !== '').forEach((each) => this.takeParameter(each))
     const setting = PARAMETERS.find(([pattern]) => pattern.test(name))?.[1]
     if (setting !== undefined && value !== undefined) this.set(setting, decoded(value))
     else if (/^addr$/i.test(name)) this.hosts.push(decoded(value ?? ''))

@@ -42,8 +42,9 @@ export class SentinelLink implements TerminalLink {
     return this.inner.address
   }
 
+  /** A transaction at a primary that has been replaced is as good as lost: EXEC would succeed there, and the next sync undo it. */
   get isOpen(): boolean {
-    return this.inner.isOpen
+    return this.inner.isOpen && !(this.inTransaction && this.movedTo !== undefined)
   }
 
   get connectionNumber(): number {

@@ -148,6 +148,7 @@ const OF_FILES: readonly Rule[] = [
   [/^its quotes do not match, so nothing was read up to line (\d+)$/, (line) => `引号不匹配，直到第 ${line} 行的内容都没有读取`],
   [/^it has no key$/, '没有键名'],
   [/^it has more cells than the header.*$/, '单元格比表头多（含分隔符的值需要加引号）'],
+  [/^a space before an opening quote has split its cell; remove that space$/, '左引号前的空格使单元格被拆开；请删除该空格'],
   [/^it has no cell for the value$/, '没有值的单元格'],
   [/^the export left out its value, which was too large$/, '它的值太大，导出时被省略了'],
   [/^only a string can have a value that is not JSON$/, '除 string 外，其他类型的值必须是 JSON'],

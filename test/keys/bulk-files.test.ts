@@ -57,6 +57,12 @@ describe('a table to import', () => {
     expect(await read('key, value\na, 1\n')).toEqual(['2 a=1'])
   })
 
+  it('has no value cut at a separator in quotes that follow a space', async () => {
+    for (const header of ['key, value, comment', 'key,value,comment']) {
+      expect(await read(`${header}\na, "hello, world"\nb," ""open",\n`)).toEqual([expect.stringMatching(/^2: a space before an opening quote/), expect.stringMatching(/^3 b= ?"open$/)])
+    }
+  })
+
   it('has each bad line named by its number', async () => {
     expect(await read('key,type,ttl,value\na,,,1,2\n,,,x\nb\nc,,1.000,x\nd,hash,,{\ne,hash,,[1]\nf,Set,60,"[""m""]"\ng,,,"open\nh,,,1\n')).toEqual([
       expect.stringMatching(/^2: it has more cells/), '3: it has no key', '4: it has no cell for the value', expect.stringMatching(/^5: its ttl/), expect.stringMatching(/^6: .*not JSON/),

@@ -16,6 +16,7 @@ class Servers {
   address = at(0)
   problems: string[] = []
   openCount = 0
+  isOpen = true
   private db = 0
 
   async open(db: number, address = this.address): Promise<OpenedLink> {
@@ -99,6 +100,14 @@ describe('a link that sentinels lead, after a failover', () => {
     servers.roles[1] = 'slave'
     announce(at(2))
     expect([await send('SET'), await send(end), await send('SET')]).toEqual([error('READONLY replica'), bulk('1/3'), bulk('2/3')])
+  })
+
+  it('counts as closed while a transaction is open at a replaced primary', async () => {
+    await link.open(0)
+    await send('MULTI')
+    expect(link.isOpen).toBe(true)
+    announce(at(2))
+    expect(link.isOpen).toBe(false)
   })
 
   it('stays at a server that the user has named', async () => {

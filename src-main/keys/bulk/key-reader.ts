@@ -7,7 +7,7 @@ import { type Command, type Courier, type Delivery, reasonOf, tookMs } from './c
 import { type Field, type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { portionsOf as partsOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
-import { bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isExpiryVague, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
+import { areSameExpiries, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isExpiryVague, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
 import { CHANGED, KeyTrouble, type Result } from './trouble.ts'
 
 /** Gets each key in one of three ways. */
@@ -119,15 +119,15 @@ export class KeyReader {
   }
 
   /**
-   * HPTTL takes the names of fields, and says the same of one that has expired and one that a client has replaced by another. So a hash
-   * that has lost a field is read again right after HPTTL, until that shows no field whose expiry is unknown.
+   * HPTTL takes the names of fields, and a client may have replaced them or their values since they were read. So a hash is read again
+   * between two HPTTL, until those agree and no field's expiry is unknown.
    * @param unsure gets those that never got that far
    */
   async #withFieldExpiries(hashes: readonly Piece[], sink: KeySink, unsure: Set<Bytes>): Promise<Piece[]> {
     const whole: Piece[] = []
     let open = hashes
     for (let round = 0; round < MOST_HASH_READS && open.length > 0; round++) {
-      const deliveries = await this.#courier.deliver(open.map(({ key, value }) => ({ key, commands: hashQuestions(key, value, round > 0) })))
+      const deliveries = await this.#courier.deliver(open.map(({ key, value }) => ({ key, commands: hashQuestions(key, value) })))
       open = open.flatMap((before, index) => unlessMissed(before.key, sink, (): Piece[] => {
         const { now, isWhole } = this.#judgeHash(before, deliveries[index]!)
         if (isWhole) whole.push(now)
@@ -140,26 +140,29 @@ export class KeyReader {
 
   /** @param delivery of `hashQuestions` @throws KeyTrouble */
   #judgeHash(before: Piece, delivery: Delivery): { now: Piece; isWhole: boolean } {
-    const [hpttl, ...replies] = delivery.replies
+    const [hpttl, , , hpttlAfter] = delivery.replies
+    const replies = delivery.replies.slice(1, 3)
     const lacksCommand = hpttl?.type === 'error' && isUnknownCommand(hpttl.message)
     const failed = (lacksCommand ? replies : delivery.replies).find((reply) => reply.type === 'error')
     if (failed !== undefined) throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? CHANGED : reasonOf(failed.message))
     if (lacksCommand) this.#withoutFieldExpiry.add(formatAddress(delivery.at!))
     const reading = { ...delivery, replies, failure: undefined }
-    const now = replies.length === 0 ? before : wholePieceOf(before.key, 'hash', reading, 'hash')
+    const now = wholePieceOf(before.key, 'hash', reading, 'hash')
     if (!isSettled(now, before, reading) || before.value.form !== 'hash' || now.value.form !== 'hash') return { now, isWhole: false }
     if (lacksCommand) return { now, isWhole: true }
     const expiries = new Map(withFieldExpiries(before.value.fields, hpttl, delivery.answeredAtMs).map(([name, , expiresAtMs]) => [name, expiresAtMs]))
-    if (isExpiryVague(hpttl, tookMs(delivery)) || now.value.fields.some(([name]) => !expiries.has(name))) return { now, isWhole: false }
+    if (isExpiryVague(hpttl, tookMs(delivery)) || !areSameExpiries(hpttl, hpttlAfter, tookMs(delivery)) || now.value.fields.some(([name]) => !expiries.has(name))) return { now, isWhole: false }
     const fields = now.value.fields.map(([name, content]): Field => (expiries.get(name) === undefined ? [name, content] : [name, content, expiries.get(name)!]))
     return { now: { ...now, value: { form: 'hash', fields } }, isWhole: true }
   }
 }
 
 /** A dump doesn't tell the names of its fields. */
-function hashQuestions(key: Bytes, value: Value, readsAgain: boolean): Command[] {
+function hashQuestions(key: Bytes, value: Value): Command[] {
   const reading = [['HGETALL', key], ['PTTL', key]]
-  return value.form === 'hash' ? [fieldExpiryCommand(key, value.fields), ...(readsAgain ? reading : [])] : [['TYPE', key], ...reading]
+  if (value.form !== 'hash') return [['TYPE', key], ...reading]
+  const expiries = fieldExpiryCommand(key, value.fields)
+  return [expiries, ...reading, expiries]
 }
 
 /** @param delivery of the command that reads the value, and PTTL @throws KeyTrouble */

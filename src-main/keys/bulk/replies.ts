@@ -14,6 +14,8 @@ export interface Ask {
 export const FIRST_COUNT = 16
 const MOST_COUNT = 2000
 /** The TTL of a key or field that doesn't exist. */
+/** Both clocks count whole milliseconds. */
+const CLOCK_STEP_MS = 2
 const MISSING = '-2'
 /** By how much an expiry that was read may be later than the key's own. */
 const READ_TOLERANCE_MS = 2000
@@ -50,6 +52,13 @@ export function isExpiryVague(reply: RespValue | undefined, tookMs: number): boo
 /** Fields of a hash can expire from Redis 7.4 and Valkey 9 on. */
 export function fieldExpiryCommand(key: Bytes, fields: readonly Field[]): Command {
   return ['HPTTL', key, 'FIELDS', String(fields.length), ...fields.map(([name]) => name)]
+}
+
+/** Whether two replies to the same HPTTL differ by no more than the time between them. A field that has gone counts as expired. */
+export function areSameExpiries(first: RespValue | undefined, second: RespValue | undefined, betweenMs: number): boolean {
+  const leftMsOf = (ttl: Bytes): number => (ttl === MISSING ? 0 : ttl === '-1' ? Infinity : Number(ttl))
+  const later = listIn(second).map(leftMsOf)
+  return listIn(first).map(leftMsOf).every((leftMs, index) => leftMs === later[index] || Math.abs(leftMs - later[index]!) <= betweenMs + CLOCK_STEP_MS)
 }
 
 /** Leaves out the fields that have expired or were deleted since they were read. */

@@ -14,6 +14,8 @@ const TOTALS = /^((grand )?total|sum|合计|总计):?$/i
 /** A TTL this close to the Unix time is taken for one. */
 const UNIX_TIME_RANGE_S = 10 * 365 * 86_400
 const MOST_ROW_CHARS = 2 * 1024 * 1024
+/** A quote counts only at the very start of a cell, so a separator or line end after this one has ended the cell. */
+const SPLIT_IN_QUOTES = /^ +"([^"]|"")*$/
 const LINE_END = /\r\n|\r|\n/g
 
 /** Reads a table with the columns key and value, and type and ttl if it has them. */
@@ -47,7 +49,7 @@ export class TableParser implements ItemParser {
       const isUnended = isLast && index === rows.length - 1 && /[^\r\n]$/.test(raw)
       if (isUnended && this.#header.cells.join() === CSV_COLUMNS.join() && (isBroken || cells.length < CSV_COLUMNS.length)) return [{ line, bad: 'it is cut off' }, { flaw: FLAWS.cut }]
       if (isUnended && !isBroken && cells.length < this.#header.cells.length && asciiTrim(raw) !== '') return [{ line, bad: 'it has fewer cells than the header and no line end, so it may be cut off' }]
-      return isBroken ? [{ line, bad: `its quotes do not match, so nothing was read up to line ${this.#line - Number(/[\r\n]$/.test(raw))}` }] : this.#itemsOf(cells, line)
+      return isBroken ? [{ line, bad: `its quotes do not match, so nothing was read up to line ${this.#line - Number(/[\r\n]$/.test(raw))}` }] : this.#itemsOf(cells, line, raw)
     })
     if (this.#rest.length > MOST_ROW_CHARS) throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)
     return [...head, ...items]
@@ -79,8 +81,8 @@ export class TableParser implements ItemParser {
     return rows
   }
 
-  #itemsOf(row: readonly string[], line: number): FileItem[] {
-    const { columns, cells: names, isExport } = this.#header
+  #itemsOf(row: readonly string[], line: number, raw: string): FileItem[] {
+    const { columns, cells: names, isExport, delimiter } = this.#header
     const cells = this.#isPadded ? row.map((cell, index) => (index === 0 ? cell : cell.replace(/^ /, ''))) : row
     const cell = (column: Column): string => cells[columns.get(column) ?? -1] ?? ''
     if (cells.every((each) => asciiTrim(each) === '')) return []
@@ -90,6 +92,7 @@ export class TableParser implements ItemParser {
     const key = cell('key') === '' ? undefined : this.#bytesOf(cell('key'))
     try {
       if (key === undefined) throw new KeyTrouble('it has no key')
+      if (row.some((each) => SPLIT_IN_QUOTES.test(each) && raw.includes(delimiter + each))) throw new KeyTrouble('a space before an opening quote has split its cell; remove that space')
       if (cells.slice(names.length).some((each) => each !== '')) throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
       if (cells.length <= columns.get('value')!) throw new KeyTrouble('it has no cell for the value')
       if (this.#isLeftOut(cells, cell)) throw new KeyTrouble('the export left out its value, which was too large')

@@ -2,6 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import type { NodeConnection } from '../../explorer/node-connection.ts'
 import { FOREIGN_DUMP, WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
@@ -51,12 +52,13 @@ async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome
   const seen = await readOriginal(source)
   if (seen === undefined) return 'gone'
   if ((await readHead(target)).type !== 'none') return 'exists'
+  const writtenOver = await connectionTo(target)
   const restored = await writeOnce(target, [['RESTORE', target.key, String(Math.max(0, seen.ttlMs)), seen.dump.bytes]], outcomeOfRestore)
   const original = restored === 'refused' && seen.head.type === 'hash' ? await settled(source, seen) : seen
   if (original === undefined) return 'gone'
   const copied = restored === 'refused' ? await copyByElements(source, target) : restored
   if (copied !== 'done' && copied !== 'lacking') return copied
-  const end = await (copied === 'done' ? finish(source, target, original) : takeBack(source, target)).catch((error: unknown) => {
+  const end = await (copied === 'done' ? finish(source, target, original, writtenOver) : takeBack(source, target)).catch((error: unknown) => {
     // The user must hear of the copy, whatever has kept the old key from being deleted.
     if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'both' as const
     throw error
@@ -96,23 +98,31 @@ function outcomeOfRestore(reply: RespValue): EditOutcome | 'refused' {
 }
 
 /** Looks at the copy, and deletes the original. @returns a refusal if no copy is left */
-async function finish(source: KeyLine, target: KeyLine, original: Original): Promise<EditOutcome | ValueRefusal> {
+async function finish(source: KeyLine, target: KeyLine, original: Original, writtenOver: NodeConnection): Promise<EditOutcome | ValueRefusal> {
   const { head, dump, deletion } = original
   const copy = await readHead(target)
   if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
   if (copy.type !== head.type || copy.length !== head.length || outlives(copy, original)) return 'both'
-  if (!(await isReplicated(target, copy))) return 'both'
+  if (!(await isReplicated(target, copy, writtenOver))) return 'both'
   const sameExpiry = await expiryCheck(source, original)
   if (sameExpiry === undefined) return 'both'
   const checks = [sameExpiry, { command: ['DUMP', source.key], version: dump.version, otherwise: 'both' } as const]
   return writeChecked(source, { checks, writes: [deletion], withoutTransaction: () => deleteUnwatched(source, target, original) })
 }
 
-/** A failover could otherwise lose the copy after the original is gone. WAIT covers what was written over its connection, which all edits share. */
-async function isReplicated(target: KeyLine, { node }: KeyHead): Promise<boolean> {
+/** The connection that all edits share to the node that serves the key now. In a moving slot, that may not be the slot's owner. */
+async function connectionTo(line: KeyLine): Promise<NodeConnection> {
+  const [found] = await line.send([['TYPE', line.key]])
+  accepted(found!.reply)
+  return line.reach.sharedTo(found!.at!)
+}
+
+/** A failover could otherwise lose the copy after the original is gone. WAIT covers only what was written over its own connection. */
+async function isReplicated(target: KeyLine, { node }: KeyHead, writtenOver: NodeConnection): Promise<boolean> {
   if (!target.reach.nodes.some(({ shard, role }) => shard === node.shard && role === 'replica')) return true
-  const [reply] = await target.ask(['WAIT', '1', REPLICA_WAIT_MS])
-  return isBarred(reply!) || (numberOf(reply) ?? 0) > 0
+  if ((await connectionTo(target)) !== writtenOver) return false
+  const reply = await writtenOver.send(['WAIT', '1', REPLICA_WAIT_MS])
+  return isBarred(reply) || (numberOf(reply) ?? 0) > 0
 }
 
 /** A TTL counts from when the node runs RESTORE, which may have waited there. */

@@ -36,6 +36,24 @@ describe.each(KINDS)('on %s', (kind) => {
     }
   })
 
+  it('a field keeps the expiry of its own value', async () => {
+    const source = await lab.standalone(kind)
+    const keys = Array.from({ length: 200 }, (_, at) => `session:${at}`)
+    const client = lab.client(source.port)
+    const write = (turn: number) => client.multi(keys.flatMap((key) => (turn % 2 === 0 ? [['hset', key, 'f', 'lasting']] : [['hset', key, 'f', 'passing'], ['call', 'HEXPIRE', key, 9000, 'FIELDS', 1, 'f']]))).exec()
+    let isOver = false
+    await write(0)
+    const writing = (async () => {
+      for (let turn = 1; !isOver; turn++) await write(turn)
+    })()
+    onTestFinished(() => ((isOver = true), writing))
+    for (let round = 0; round < 5; round++) {
+      const { job, file } = await lab.export(source.id, 'jsonl', 'normal')
+      const fields = file.toString().trim().split('\n').flatMap((line) => (JSON.parse(line) as { value?: unknown[][] }).value ?? [])
+      expect([job.state, fields.length, fields.filter(([, value, expiry]) => (value === 'passing') !== (expiry !== undefined))]).toEqual(['complete', 200, []])
+    }
+  })
+
   it('such a hash that is read in pieces has all its fields, or fails', async () => {
     const source = await lab.standalone(kind)
     await source.client.hset('large', ...Array.from({ length: 2000 }, (_, at) => [`field:${at}`, 'x'.repeat(200)]).flat())
@@ -118,6 +136,20 @@ describe.skipIf(isKindMissing('valkey-9', WHAT))('in a cluster', () => {
     for (const node of nodes.slice(3)) await node.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
     await nodes[2]!.call('client', 'kill', 'type', 'replica')
     await until('the replica is gone', async () => (await nodes[2]!.text('info', 'replication')).includes('connected_slaves:0'))
+    expect([await rename('{b}2', '{a}2'), await nodes[0]!.call('keys', '*')]).toEqual(['both', ['{b}2']])
+  })
+
+  it('a rename into a moving slot waits for the replica of the importing node', async () => {
+    const { nodes, ids } = await start()
+    const connectionId = await lab.connect(nodes[0]!.port)
+    const rename = (key: string, to: string) => lab.page.value('values.edit', { connectionId, key, edit: { kind: 'rename', to } })
+    await nodes[0]!.call('mset', '{b}1', 'v', '{b}2', 'v')
+    await nodes[1]!.call('cluster', 'setslot', 15495, 'importing', ids[2]!)
+    await nodes[2]!.call('cluster', 'setslot', 15495, 'migrating', ids[1]!)
+    expect(await rename('{b}1', '{a}1')).toBe('done')
+    for (const node of nodes.slice(3)) await node.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
+    await nodes[1]!.call('client', 'kill', 'type', 'replica')
+    await until('the replica is gone', async () => (await nodes[1]!.text('info', 'replication')).includes('connected_slaves:0'))
     expect([await rename('{b}2', '{a}2'), await nodes[0]!.call('keys', '*')]).toEqual(['both', ['{b}2']])
   })
 })

@@ -14,6 +14,8 @@ describe('a URL', () => {
     ['REDIS://h:1/3/?db=3', { host: 'h', port: 1, db: 3 }],
     ['redis://h?db=3&password=a@b&ssl=true', { host: 'h', port: 6379, db: 3, password: 'a@b', tls: true }],
     ['redis://:a/b?c#d@h/3', { host: 'h', port: 6379, db: 3, password: 'a/b?c#d' }],
+    ['redis://h?timeout=5s;database=3', { host: 'h', port: 6379, db: 3, unused: ['timeout'] }],
+    ['redis://h?clientName=app?db=3', { host: 'h', port: 6379, db: 3, unused: ['clientName'] }],
     ['redis://h/3?socket_timeout=5&protocol=3', { host: 'h', port: 6379, db: 3, unused: ['socket_timeout', 'protocol'] }],
     ['redis://h/3, g:2', { host: 'h', port: 6379, db: 3, more: [{ host: 'g', port: 2 }] }],
     ['redis+sentinel://u:p@a,b:26380/orders/3?sentinel_password=s', { ...TWO, sentinelGroup: 'orders', db: 3, username: 'u', password: 'p', sentinelPassword: 's' }],
