@@ -5,7 +5,7 @@ import { bytesFromText } from '../engine/text.ts'
 import { CLIENT_LIMITS } from './client/client-input.ts'
 import type { ClientPort } from './client/client-port.ts'
 import type { Session } from './client/session.ts'
-import { helloOption } from './greeting.ts'
+import { endOfHelloOptions, helloOption } from './greeting.ts'
 import { errorReply, OK } from './replies.ts'
 
 /**
@@ -58,7 +58,7 @@ export class Gate implements Session {
   take(name: string, args: readonly Bytes[]): boolean {
     if (name === 'auth') return this.#say(this.#auth(args))
     const login = name === 'hello' ? helloOption(args, 'auth') : undefined
-    if (login !== undefined) return this.#admits(args[login + 1]!, args[login + 2]!) ? this.#session.take(name, args.toSpliced(login, 3)) : this.#say(WRONGPASS)
+    if (login !== undefined) return this.#admits(args[login + 1]!, args[login + 2]!) ? this.#session.take(name, withoutLogins(args)) : this.#say(WRONGPASS)
     if (!this.#isOpen && name !== 'quit') return this.#say(NOAUTH)
     if (!this.#session.take(name, args)) return false
     if (name === 'reset' && args.length === 1) this.#setOpen(this.#login.password === undefined)
@@ -92,6 +92,12 @@ export class Gate implements Session {
     this.#port.say(reply)
     return true
   }
+}
+
+/** A node would log in with any of HELLO's AUTH options. */
+function withoutLogins(hello: readonly Bytes[]): readonly Bytes[] {
+  const nameAt = helloOption(hello, 'setname')
+  return [...hello.slice(0, 2), ...(nameAt === undefined ? [] : hello.slice(nameAt, nameAt + 2)), ...hello.slice(endOfHelloOptions(hello))]
 }
 
 function digestOf(secret: Bytes): Buffer {

@@ -45,6 +45,11 @@ export function greetingAfter(greeting: Greeting, name: string, args: readonly B
   return { ...greeting, protocol: args[1] === undefined ? greeting.protocol : args[1] === '3' ? 3 : 2, auth: login === undefined ? greeting.auth : ['AUTH', ...args.slice(login + 1, login + 3)] }
 }
 
+/** Where a word stands that is no whole option, at which a node would stop; else the number of words. */
+export function endOfHelloOptions(args: readonly Bytes[]): number {
+  return Math.max((helloOption(args, 'auth') ?? -1) + 3, (helloOption(args, 'setname') ?? 0) + 2)
+}
+
 /** Where an option stands in `HELLO 3 AUTH user password SETNAME name`; undefined if it is not there, or not whole. Of several, the last counts. */
 export function helloOption(args: readonly Bytes[], option: 'auth' | 'setname'): number | undefined {
   let found: number | undefined

@@ -4,7 +4,6 @@ import type { ProxyLogin } from './gate.ts'
 import { type ListenPlace, ProxyRefusal } from './listener.ts'
 import { NodeLink } from './node-link.ts'
 import type { ProxyParts } from './proxy-parts.ts'
-import { failureReply, isError } from './replies.ts'
 
 /* On another address than loopback, others could use what the proxy has: its login, its tunnel, its place in the network. */
 
@@ -27,9 +26,10 @@ export async function refuseOpenNodes({ place, login }: Door, { map, path, greet
   if (!isOpenToOthers(place) || login.kind === 'lent') return
   const replies = await Promise.all(map.listed.map((node) => {
     const link = new NodeLink(node, path, greeting, () => undefined)
-    return link.ask(['PING']).catch(failureReply).finally(() => link.close())
+    return link.ask(['PING']).catch(() => undefined).finally(() => link.close())
   }))
-  const open = map.listed[replies.findIndex((reply) => !isError(reply))]
+  // Any other error, such as NOPERM or LOADING, comes after the check for a login. A node that is down can't be asked.
+  const open = map.listed[replies.findIndex((reply) => reply !== undefined && !/^-(NOAUTH|DENIED|ERR max number)/.test(reply))]
   if (open !== undefined) throw new ProxyRefusal(`On ${place.host} anybody could reach the cluster without a password, since ${formatAddress(open)} asks for none. ${ADVICE}`)
 }
 

@@ -103,7 +103,6 @@ describe('a link that sentinels lead, after a failover', () => {
   })
 
   it('counts as closed while a transaction is open at a replaced primary', async () => {
-    await link.open(0)
     await send('MULTI')
     expect(link.isOpen).toBe(true)
     announce(at(2))

@@ -14,7 +14,7 @@ export class ClientInput {
   waiting: readonly Bytes[] | undefined
   /** Received after that one. */
   aheadBytes = 0
-  /** When the last bytes of the waiting request were read. */
+  /** When the last bytes of the waiting request arrived. */
   arrivedAtMs = 0
   #decoder = newDecoder()
   /** What came while a request waited. The decoder would copy all that it holds with each further chunk. */
@@ -31,8 +31,7 @@ export class ClientInput {
   }
 
   /** @param work takes requests. The chunk is lent only for as long as it runs. */
-  receive(chunk: Buffer, work: () => void): void {
-    const arrivedAtMs = performance.now()
+  receive(chunk: Buffer, arrivedAtMs: number, work: () => void): void {
     if (this.waiting === undefined && this.#chunks.size === 0) {
       this.arrivedAtMs = arrivedAtMs
       this.#decoder.push(chunk, true)

@@ -5,6 +5,7 @@ import { DirectInput } from '../../engine/client/direct-input.ts'
 import { ProtocolError, type RequestLimits } from '../../engine/resp/request-decoder.ts'
 import type { NetworkPath } from '../../explorer/connect/network-path.ts'
 import { errorReply, isError, isNoAuth } from '../replies.ts'
+import { ArrivalClock } from './arrival-clock.ts'
 import { ClientInput } from './client-input.ts'
 import { ClientLinks } from './client-links.ts'
 import { ClientOutput, type Turn } from './client-output.ts'
@@ -55,6 +56,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
   readonly #reader: DirectInput
   readonly #input = new ClientInput()
   readonly #output: ClientOutput
+  readonly #arrivals: ArrivalClock
   #session: Session | undefined
   /** `ending`: it takes no more requests, and writes the replies that are owed. */
   #state: 'open' | 'ending' | 'closed' = 'open'
@@ -75,6 +77,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
     this.#reader = new DirectInput(accepted)
     this.socket = this.#reader.socket
     this.#output = new ClientOutput(this.socket)
+    this.#arrivals = new ArrivalClock(parts.time)
     this.links = new ClientLinks(parts.path, this.wake)
     this.presence = new Presence(parts.time, {
       isReadingSlowly: () => this.#isReadingSlowly,
@@ -99,7 +102,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
     return this.#input.waiting !== undefined
   }
 
-  /** When the request that is being offered was read. */
+  /** When the request that is being offered arrived. */
   get arrivedAtMs(): number {
     return this.#input.arrivedAtMs
   }
@@ -123,7 +126,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
       this.presence.noteInput()
       if (!this.#isBusy) this.presence.noteProgress()
       if (!this.hasBacklog) this.#ticket = undefined
-      this.#input.receive(chunk, this.#work)
+      this.#input.receive(chunk, this.#arrivals.arrivedAtMs, this.#work)
     })
     this.socket.resume()
     this.#parts.budget.add(this)
@@ -276,6 +279,8 @@ export class ClientPort implements MemoryUser, ClosingClient {
     if (isWanted === this.#isReading) return
     this.#isReading = isWanted
     this.presence.noteInput()
+    if (isWanted) this.#arrivals.noteResume()
+    else this.#arrivals.notePause()
     if (isWanted) this.socket.resume()
     else this.socket.pause()
   }

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import { type Bytes, detached } from '../../engine/bytes.ts'
 import { commandText } from '../../explorer/command-text.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { FindingCode, ProxyCounts } from './report-data.ts'
@@ -34,7 +34,7 @@ export class LibraryTally {
   }
 
   noteExample(code: FindingCode, args: readonly Bytes[]): void {
-    this.examples.set(code, commandText(args))
+    this.examples.set(code, detached(commandText(args)))
   }
 
   /** Counts something that a failover also causes. */

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import { detached } from '../../engine/bytes.ts'
 import { commandText } from '../../explorer/command-text.ts'
 import type { Hop } from '../../explorer/hop-trace.ts'
 import { typedFromKey } from '../../explorer/typed-key.ts'
@@ -19,7 +20,7 @@ export interface CommandSummary {
 }
 
 export function summaryOf({ args, slot, keys }: CommandFacts): CommandSummary {
-  return { command: commandText(args), slot: typeof slot === 'number' ? slot : undefined, keys: keys.slice(0, 100).map((key) => typedFromKey(key.slice(0, 1000))) }
+  return { command: detached(commandText(args)), slot: typeof slot === 'number' ? slot : undefined, keys: keys.slice(0, 100).map((key) => typedFromKey(detached(key.slice(0, 1000)))) }
 }
 
 /** A command with the hops that it has made. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import { type Bytes, detached } from '../../engine/bytes.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
 import type { NodeDirectory } from '../../explorer/command-run.ts'
 import { argumentText, replySummary } from '../../explorer/command-text.ts'
@@ -99,7 +99,7 @@ export class Recorder {
   noteName(visitor: Visitor, [, subcommand = '', attribute = '', name]: readonly Bytes[]): void {
     if (name === undefined || !/^setinfo$/i.test(subcommand) || !/^lib-name$/i.test(attribute)) return
     if (visitor.library.counts.connections > 0) visitor.library.counts.connections--
-    visitor.library = this.#library(argumentText(name.slice(0, 64)))
+    visitor.library = this.#library(argumentText(detached(name.slice(0, 64))))
     visitor.library.counts.connections++
   }
 
@@ -163,7 +163,7 @@ export class Recorder {
     if (typeof slot !== 'number') return
     const count = ++this.#slotCounts[slot]!
     // At each power of two: the key that is kept is then likely to be the slot's busiest, and costs next to nothing.
-    if ((count & (count - 1)) === 0) this.#slotKeys.set(slot, typedFromKey(keys[0]!.slice(0, 200)))
+    if ((count & (count - 1)) === 0) this.#slotKeys.set(slot, typedFromKey(detached(keys[0]!.slice(0, 200))))
   }
 
   #countHop({ reply, node }: Hop, { command, visitor: { library }, sentAtMs }: Attempt, journey: Journey, nowMs: number): void {
@@ -187,7 +187,7 @@ export class Recorder {
     const known = this.#options.directory?.lookup(node)
     const before = hops.at(-1)
     const reason = before !== undefined ? NEXT_REASONS[before.reply.kind]! : typeof command.slot === 'number' ? 'slot-table' : 'connected'
-    const reply: HopReply = outcome instanceof ConnectFailure ? { kind: 'unreachable', message: outcome.detail } : hopReplyOfBytes(outcome, node)
+    const reply: HopReply = outcome instanceof ConnectFailure ? { kind: 'unreachable', message: outcome.detail } : structuredClone(hopReplyOfBytes(outcome, node))
     return { node, nodeId: known?.nodeId ?? this.#map.nodeIdAt(node), shard: known?.shard, reason, asking, sentAtMs: Math.round(performance.timeOrigin + sentAtMs), durationMs: nowMs - sentAtMs, reply }
   }
 

@@ -17,9 +17,12 @@ export interface Change {
 const ADDING = /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|xadd|pfadd|append|h?setnx|b?([lrsz]m?pop(min|max|lpush)?|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
 const EXPIRING = /^p?expire(at)?$/
 const ZADD_OPTION = /^([nx]x|[gl]t|ch|incr)$/i
+/** All function libraries count as one key. */
+const FUNCTIONS: Change = { kind: 'replace', keys: ['\0functions'], elements: [] }
 const NONE: readonly Bytes[] = []
 
 export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
+  if (name === 'function' && /^(load|delete|flush)$/i.test(args[1] ?? '')) return FUNCTIONS
   const elements = elementsOf(name, args)
   if (elements !== undefined) return { kind: 'element', keys, elements }
   const kind = ADDING.test(name) || isScript(name) ? 'add' : EXPIRING.test(name) && !hasPassed(name, Number(args[2])) ? 'expire' : 'replace'

@@ -11,7 +11,7 @@ const MARKS = 256n
 
 /**
  * SCAN over one primary after the other. If the primaries have changed since the last call, it starts again: a cursor means nothing to
- * another node, and SCAN may return a key twice but must not leave one out.
+ * another node or to one that has restarted, and SCAN may return a key twice but must not leave one out.
  */
 export async function scanCluster(command: CommandFacts, courier: Courier): Promise<Bytes> {
   const { map, cursors } = courier.parts
@@ -26,7 +26,9 @@ export async function scanCluster(command: CommandFacts, courier: Courier): Prom
     const mark = BigInt(map.primariesVersion) % MARKS
     const isValid = (cursor / PLACES) % MARKS === mark && cursor % PLACES < primaries.length
     const [place, own] = isValid ? [cursor % PLACES, cursor / PLACES / MARKS] : [0n, 0n]
-    const errand = await courier.errand({ ...command, args: command.args.with(1, String(own)) }, primaries[Number(place)]).attempt()
+    const node = primaries[Number(place)]!
+    const errand = await courier.errand({ ...command, args: command.args.with(1, courier.lostNodes.has(node) ? '0' : String(own)) }, node).attempt()
+    if (errand.reply !== undefined && !isError(errand.reply)) courier.lostNodes.delete(node)
     if (errand.reply !== undefined) return isError(errand.reply) ? errand.reply : withNextCursor(errand.reply, place, mark, primaries.length, cursors)
     const hopeless = errand.hopelessReply()
     if (hopeless !== undefined || !(await courier.mayRetry(startedAtMs))) return hopeless ?? errand.lastReply()

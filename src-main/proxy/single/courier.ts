@@ -35,6 +35,8 @@ export class Courier implements Sender {
   discardRefusal: Bytes | undefined
   /** Counts the questions that got an error because no node took a link for them. */
   unaskedCount = 0
+  /** Nodes whose link has broken since SCAN last asked them. They may have restarted. */
+  readonly lostNodes = new Set<NodeAddress>()
   /** By the first reply since it connected or was reset: whether it has had to log in, and has not. */
   #lacksLogin: boolean | undefined
   #mayBeginFor: Greeting | undefined
@@ -72,7 +74,9 @@ export class Courier implements Sender {
     link.onClosed((failure) => {
       this.port.hasLogin = false
       this.#mayBeginFor = undefined
-      if (link.isOpen && !(failure instanceof LinkClosed) && this.greeting.auth !== undefined) void this.#disconnectIfLockedOut(node)
+      if (!link.isOpen || failure instanceof LinkClosed) return
+      this.lostNodes.add(node)
+      if (this.greeting.auth !== undefined) void this.#disconnectIfLockedOut(node)
     })
     return link
   }
@@ -111,7 +115,7 @@ export class Courier implements Sender {
       const late = errands.filter(({ node }) => !replies.has(node))
       const all = primaries.map((node) => replies.get(node)!)
       if (all.includes(OVERTAKEN_BY_OTHER)) return all.every((reply) => reply === OVERTAKEN_BY_OTHER) ? OVERTAKEN_BY_OTHER : OVERTAKEN_IN_PART
-      if (late.length === 0 && (!isDoubtful || all.some(isError))) return all.find(isError) ?? all
+      if (late.length === 0 && (!isDoubtful || all.some(isError))) return all.some(isError) ? firstErrorOf(command, all) : all
       const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
       if (hopeless !== undefined) return hopeless
       if (!(await this.mayRetry(startedAtMs))) return late[0]?.lastReply() ?? PRIMARIES_UNKNOWN
@@ -243,4 +247,9 @@ export class Courier implements Sender {
       if (nodes.length === 0) nodes = [...this.parts.map.primaries]
     }
   }
+}
+
+function firstErrorOf({ name }: CommandFacts, replies: readonly Bytes[]): Bytes {
+  const error = replies.find(isError)!
+  return /^(flushall|flushdb|function)$/.test(name) && !replies.every(isError) ? `${error.slice(0, -2)} (other primaries have run this command)\r\n` : error
 }

@@ -24,6 +24,8 @@ const SUBSCRIBING = /^([ps]?)(un)?subscribe$/
 const WITHOUT_LOGIN: ReadonlySet<string> = new Set(['auth', 'hello', 'quit', 'reset'])
 /** The commands after them rely on them. */
 const PREPARING: ReadonlySet<string> = new Set(['auth', 'hello', 'multi', 'reset', 'select'])
+/** Such an error is about the command. Any other, such as BUSY, is about the node that was asked. */
+const SAME_EVERYWHERE = /^-(ERR|NOPERM|NOAUTH|WRONGPASS|NOPROTO)/
 /** They have keys, but are about more than their slot. */
 const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe', 'sunsubscribe', 'restore-asking', 'cluster'])
 
@@ -114,13 +116,13 @@ export class SingleSession implements Session {
     })
   }
 
-  /** A server that turns a connection away runs nothing of it. Here the next command might reach another node, without its database or transaction. */
+  /** A server that is full or busy runs nothing of a connection. Here the next command might reach another node, without its database or transaction. */
   #runOrEnd(command: CommandFacts): Promise<Bytes> | Bytes {
     const { unaskedCount } = this.#courier
     const running = this.#runIfLoggedIn(command)
     if (typeof running === 'string' || !PREPARING.has(command.name)) return running
     return running.then((reply) => {
-      if (isError(reply) && this.#courier.unaskedCount > unaskedCount) this.#port.end()
+      if (isError(reply) && (this.#courier.unaskedCount > unaskedCount || !SAME_EVERYWHERE.test(reply))) this.#port.end()
       return reply
     })
   }
@@ -177,10 +179,17 @@ export class SingleSession implements Session {
     switch (command.name) {
       case 'multi': return transaction.begin(command)
       case 'exec': return transaction.run(command)
-      case 'discard': return this.#courier.discardRefusal === undefined ? transaction.discard() : this.#refuse(command, this.#courier.discardRefusal)
+      case 'discard': return this.#courier.discardRefusal === undefined ? transaction.discard() : this.#discardIfAllowed(command)
       case 'watch': return transaction.watch(command)
       default: return transaction.isOpen ? transaction.queue(command, this.#isRouted(command)) : command.name === 'unwatch' ? transaction.unwatch() : undefined
     }
+  }
+
+  /** The user may have got the right since it was refused. */
+  async #discardIfAllowed(command: CommandFacts): Promise<Bytes> {
+    await this.#courier.queueOnly()
+    const refusal = this.#courier.discardRefusal
+    return refusal === undefined ? this.#transaction.discard() : this.#refuse(command, refusal)
   }
 
   /** A node has the right words for an unknown command or a wrong number of arguments. One that is newer than the table would run the command, though. */

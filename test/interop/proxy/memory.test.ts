@@ -56,6 +56,13 @@ describe.skipIf(process.platform !== 'linux' || isKindMissing('redis-7.4', 'the 
     if (mode === 'single') expect(proxy.process.output()).toMatch(/Disconnected 127.0.0.1:\d+: it held much memory while all clients together needed more than 256 MB/)
   })
 
+  it('keeps no whole keys for its report', async () => {
+    const { proxy, port } = await start('--max-memory-mb', '64')
+    const [idleMb, client] = [peakMbOf(proxy), clientAt(port)]
+    for (let at = 0; at < 2000; at++) await client.ask(['GET', `${at}:${'k'.repeat(100_000)}`])
+    expect(peakMbOf(proxy) - idleMb).toBeLessThan(64)
+  })
+
   it.runIf(mode === 'single')('stays within a small budget with long split commands, and with large replies from several nodes', async () => {
     const { proxy, port } = await start('--max-memory-mb', '64')
     const idleMb = peakMbOf(proxy)

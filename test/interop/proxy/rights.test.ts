@@ -92,6 +92,16 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       await everywhere('ACL SETUSER app on >pw +cluster +command')
       const args = ['proxy', ...(mode === 'single' ? ['--single'] : []), '--port', '0', '--bind', '0.0.0.0', '--user', 'app', cluster.address(0)]
       expect(await slotscope(args, { env: { REDISCLI_AUTH: 'pw' }, timeoutMs: 20_000 })).toMatchObject({ code: 1, stderr: expect.stringContaining('asks for none') })
+      onTestFinished(async () => void (await everywhere('ACL SETUSER default +ping')))
+      await everywhere('ACL SETUSER default -ping')
+      expect(await slotscope(args, { env: { REDISCLI_AUTH: 'pw' }, timeoutMs: 20_000 })).toMatchObject({ code: 1, stderr: expect.stringContaining('asks for none') })
+    })
+
+    it('keeps a lent login, however many logins a HELLO has', async () => {
+      await everywhere('ACL SETUSER app on >pw ~* +@all')
+      const proxy = await proxyFor(mode, ['--user', 'app', cluster.address(0)], { REDISCLI_AUTH: 'pw', SLOTSCOPE_PROXY_PASSWORD: 'own' })
+      const replies = await clientAt(proxy.port).say('HELLO 2 AUTH default x SETNAME n AUTH default own', 'CLIENT GETNAME', 'HELLO 2 AUTH default own WHAT', 'ACL WHOAMI')
+      expect(replies.slice(1)).toEqual(['$1\r\nn', refused('ERR Syntax'), '$3\r\napp'])
     })
 
     it('follows no redirect that a script has made up', async () => {

@@ -90,6 +90,56 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     expect([new Set((await loader.read(count + 1)).slice(0, count)), await writer.ask('GET c')]).toEqual([new Set(['+OK']), '$3\r\nnew'])
   })
 
+  it('dates the end of a pipeline that it has not read yet by when it stopped reading', async () => {
+    const { connect } = await start(0)
+    const [loader, writer] = [connect(), connect()]
+    const count = 12_000
+    loader.write(...Array.from({ length: count }, (_, at) => `SET ${'ab'[at % 2]} ${'v'.repeat(2000)}`), 'SET c old')
+    await until('it is under way', () => loader.replies.length > 100)
+    await delay(200)
+    expect(await writer.ask('SET c new')).toBe('+OK')
+    await loader.read(count + 1)
+    expect(await writer.ask('GET c')).toBe('$3\r\nnew')
+    await delay(500)
+    expect(await loader.ask('SET c again')).toBe('+OK')
+  })
+
+  it('lets no library that has waited for a failover replace a later one', async () => {
+    const { nodes, connect } = await start(1)
+    const load = (at: number, text: string): string[] => ['FUNCTION', 'LOAD', 'REPLACE', `#!lua name=l${at}\nredis.register_function('f${at}', function() return '${text}' end)`]
+    const pairs = Array.from({ length: 10 }, () => [connect(), connect()] as const)
+    await nodes[2]!.crash()
+    pairs.forEach(([first], at) => first.write(load(at, 'old')))
+    await delay(500)
+    const later = await Promise.all(pairs.map(([, second], at) => second.ask(load(at, 'new'))))
+    await Promise.all(pairs.map(([first]) => first.read(1)))
+    expect([later, await connect().say(...pairs.map((_, at) => `FCALL f${at} 1 a`))]).toEqual([pairs.map((_, at) => `$2\r\nl${at}`), pairs.map(() => '$3\r\nnew')])
+  })
+
+  it.skipIf(isKindMissing('valkey-9.0', 'a proxy before a busy node'))('runs nothing in database 0 that follows a SELECT which a busy node has refused', async () => {
+    const cluster = await TribCluster.start('valkey-9.0', { primaries: 3, extra: ['--cluster-databases', '4', '--busy-reply-threshold', '50', '--cluster-node-timeout', '60000'] })
+    onTestFinished(() => cluster.stop())
+    const { port } = await proxyFor('single', [cluster.address(0)])
+    const [client, direct] = [clientAt(port), clientAt(cluster.nodes[0]!.port)]
+    await client.ask('GET b')
+    await cluster.nodes[2]!.call('set', 'a', 'kept')
+    direct.write(['EVAL', 'while true do end', '0'])
+    await delay(300)
+    const replies = await client.say('SELECT 3', 'SET a scratch')
+    await cluster.nodes[0]!.call('script', 'kill')
+    expect([replies, await cluster.nodes[2]!.call('get', 'a')]).toEqual([[expect.stringMatching(/^-BUSY/), CLOSED], 'kept'])
+  })
+
+  it('scans a node again whose connection has broken', async () => {
+    const { nodes, connect } = await start(0)
+    await nodes[0]!.call('mset', ...Array.from({ length: 300 }, (_, at) => [`{b}${at}`, 'v']).flat())
+    const client = connect()
+    const [, cursor, keys] = /^\*2\r\n\$\d+\r\n(\d+)\r\n(.*)$/s.exec(await client.ask('SCAN 0'))!
+    await nodes[0]!.call('client', 'kill', 'type', 'normal')
+    await delay(100)
+    expect([keys, await client.ask(`SCAN ${cursor}`)]).toEqual([expect.stringContaining('{b}'), expect.stringContaining(keys!)])
+  })
+
   it('tells the members of one key apart in a long pipeline', async () => {
     const { connect } = await start(0)
     const [loader, writer] = [connect(), connect()]
