@@ -1,4 +1,4 @@
-import type { ReviewCode } from '../../src-main/contract/model.ts'
+import type { ReviewCode, ReviewFinding } from '../../src-main/contract/model.ts'
 import type { Wording } from './en.ts'
 import type { reviewEn } from './review-en.ts'
 
@@ -22,6 +22,23 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
 
 const inChinese = (detail: string): string => PHRASES.reduce((text, [phrase, chinese]) => text.replace(phrase, chinese), detail)
 const FROM_INSIDE = '其他容器可以访问；如果是 IP 地址，Linux 宿主机也可以。macOS 或 Windows 上的 Docker Desktop 和其他机器则不行。'
+const setPassword = (place: string): string => `${place === '' ? '请设置 requirepass' : `requirepass 在这里不起作用，请把 default 用户的 nopass 换成密码（${place}）`}。之后副本需要 masterauth，哨兵需要“sentinel auth-pass”。`
+const AWAIT_REWRITE = '运行 CONFIG SET appendonly yes，并等到 INFO persistence 显示没有进行中或已排定的重写，且 aof_last_bgrewrite_status:ok'
+
+const PRECAUTIONS: Readonly<Record<ReviewFinding['precautions'][number], string>> = {
+  'append-only': `以 appendonly yes 启动的服务器会忽略快照。如果它已有键，请在修改和任何重启之前${AWAIT_REWRITE}。`,
+  'new-place': `服务器在新位置启动时是空的，其副本也会随之清空。如果服务器已有键，请在任何重启之前停止写入，用 redis-cli --rdb FILE 保存每台的键，如有 nodes.conf 也一并复制。然后全部停止，把各自的文件按它加载的文件名放到新位置，并以 appendonly no 启动。原先为 yes 的，请先${AWAIT_REWRITE}，再改回去。`,
+  'other-settings': '如果服务器已有键，请先确认修改后 dir、dbfilename、appendonly、appendfilename 和 replicaof 与上次运行时相同，否则服务器启动后可能是空的。',
+  'first-sync': '副本连上主节点时会丢弃自己的键。如果服务器已有键，请先在每台上运行 SAVE 并把文件复制到别处，再让持有所需键的那台做主节点。',
+  'present-primary': '如果服务器已在运行，请先用 ROLE 查明当前的主节点，并在每一行 replicaof 和“sentinel monitor”中写上它。它自己不能有 replicaof。',
+  'new-cluster': '如果服务器已有键，不要为此清空它们或删除 nodes.conf。请保留已有的集群，或用新节点创建集群后把键复制过去。',
+  'new-address': '在已有的集群中，请每次只改一个节点，并等到其他节点重新看到它。',
+  'same-names': '如果服务器已有键，请保持项目、工作负载和卷的名称不变：改名后服务器会得到一个空卷。',
+  'eviction': '如果它已有键，请让 maxmemory 高于 INFO 中的 used_memory，否则它会淘汰键或拒绝写入。',
+  'other-version': '如果服务器已有键，请只升级：旧版本或另一种产品可能无法加载它们的文件。要更换产品，请把键复制到新服务器。',
+  'lost-primary': '请先恢复已停止的主节点，但必须带着它保存的键。如果键已不在，请在它启动之前在其副本上运行 CLUSTER FAILOVER TAKEOVER。分给其他主节点的槽不会带上原来的键。',
+  'restart': '在这里重启或更换容器可能丢失键。如果已有键，请先用 redis-cli --rdb FILE 保存每个主节点的键。',
+}
 
 const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'no-nodes': () => '这些文件中没有找到 Redis 或 Valkey 服务器。',
@@ -49,7 +66,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'announces-nobody': (address) => `它通告的是 ${address}，其他节点在那里找不到它。请通告它监听的地址和端口，或已发布的地址和端口。`,
   'binds-loopback': (host) => `节点只监听 ${host}，别人都访问不到。请绑定它通告的地址，或 0.0.0.0。`,
   'binds-foreign': (host) => `服务器绑定的 ${host} 不是其容器的地址，因此无法启动。请绑定 0.0.0.0。`,
-  'protected-mode': () => '开启了保护模式且没有密码，服务器会拒绝来自其他地址的所有连接。请设置 requirepass 和 masterauth。',
+  'protected-mode': (place) => `开启了保护模式且没有密码，服务器会拒绝来自其他地址的所有连接。${setPassword(place)}`,
   'no-common-network': () => '这些节点没有共同的网络，也没有通告宿主机的地址，因此无法互相访问。',
   'outside-subnet': (address) => `地址 ${address} 不在其网络的子网内，Docker 不会启动该容器。`,
   'no-masterauth': () => '设置了密码却没有 masterauth，副本将无法登录主节点。',
@@ -60,7 +77,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'not-confirmed': () => '创建命令会要求输入“yes”，而那里没有人能输入。请加上 --cluster-yes。',
   'meet-unreachable': (address) => `创建命令让所有节点在 ${address} 会合，但它们在那里连不上该节点的总线，会一直等待。`,
   'unknown-primary': (address) => `主节点被指定为 ${address}，但在那里访问不到这些文件中的服务器。`,
-  'replica-cycle': () => '这些服务器互为副本，因此没有主节点，全都拒绝写入。请去掉其中一台的 replicaof。',
+  'replica-cycle': () => '这些服务器互为副本，因此没有主节点，全都拒绝写入。请去掉持有键的那台的 replicaof。',
   'foreign-snapshot': (versions) => `副本无法加载主节点的快照（${versions}），因此永远无法同步。请让两者使用同一种服务器和版本。`,
   'sentinel-hostname': (host) => `哨兵不能用名称 ${host} 启动。请加上“sentinel resolve-hostnames yes”，或改用 IP 地址。`,
   'sentinel-file': () => '没有可写的配置文件，哨兵不会启动。请先把文件复制到可写的位置。',
@@ -82,7 +99,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'inside-address': (address) => `重定向指向${address === '' ? '容器自己的地址' : ` ${address}`}。${FROM_INSIDE}如有需要，请把 cluster-announce-ip 设为宿主机的地址。`,
   'sentinel-inside-address': (address) => `哨兵告诉客户端的地址是 ${address}。${FROM_INSIDE}`,
   'docker-desktop-name': (host) => `只有 Docker Desktop 自带 ${host} 这个名称。Linux 上需要 extra_hosts，宿主机上的客户端则需要在 hosts 文件中写入它。`,
-  'open-to-all': () => '没有密码，能访问这台机器的人都可以连接。请设置 requirepass 和 masterauth。',
+  'open-to-all': (place) => `没有密码，能访问这台机器的人都可以连接。${setPassword(place)}`,
   'ignored-password': () => 'requirepass 不起作用：aclfile 或 “user default” 行会取代它。请在那里为 default 用户设置密码。',
   'open-user': (user) => `任何人都可以不用密码登录（${user}）。请把 nopass 换成密码。`,
   'few-primaries': (count) => `只有 ${count} 个主节点时，一个发生故障后就没有多数派来替换它。redis-cli 要求至少 3 个。`,
@@ -104,11 +121,16 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'state-not-kept': (path) => `${path} 不在持久卷上，Pod 被替换后会忘记它的集群和键。`,
   'older-replica': () => '这台服务器比它可能要复制的服务器旧，可能无法读取对方的快照。请统一版本。',
   'mixed-servers': () => '这里的 Redis 和 Valkey 可能需要互相复制。两者的快照格式只在 Redis 7.2 和 Valkey 8.1 及以前相同。请统一使用其中一种。',
+  'no-masteruser': () => 'default 用户已停用，副本无法登录主节点。请把 masteruser 和 masterauth 设为有复制权限的用户。',
+  'roles-not-kept': () => '重启会恢复这些文件中的角色。故障转移之后，旧主节点会因此重新成为主节点，其间的写入将丢失。请把 replicaof 和“sentinel monitor”写在服务器能改写的文件里，放在会保留的文件夹中，且启动时不要重新生成。或者在每次启动时向哨兵询问主节点。',
+  'addresses-not-kept': () => 'nodes.conf 会保留，但其中的地址不会。如果所有节点都以新地址启动，在用 CLUSTER MEET 告知新地址之前，集群一直不可用。请通告固定的地址，或在每次启动时运行 CLUSTER MEET。',
+  'replica-memory': (limit) => `副本持有主节点的全部数据，可能超过此容器内存限制（${limit}）的 80%。请提高限制，或给主节点设置合适的 maxmemory。`,
+  'taken-variables': (file) => `没有 .env，因此从 ${file} 读取了变量。Compose 不会读取该文件。`,
   'node-failing': () => '写入这份内容时，这些节点已故障或无法访问。',
   'keys-not-kept': (path) => `${path} 不在持久卷上，因此容器或 Pod 被替换后键会丢失。`,
   'no-persistence': () => '没有任何数据保存到磁盘。主节点重启后为空，其副本也会随之清空。请设置 appendonly yes。',
   'tiny-value': (setting) => `此值过小，无法正常工作（${setting}）。请检查单位：大小以字节计，超时以毫秒计。`,
-  'over-memory-limit': (limit) => `maxmemory 超过容器内存限制（${limit}）的 80%，服务器可能在达到它之前就被终止。请调低它，或提高限制。`,
+  'over-memory-limit': (limit) => `maxmemory 超过容器内存限制（${limit}）的 80%，服务器可能在达到它之前就被终止。请提高限制，或调低 maxmemory。`,
   'no-maxmemory': (limit) => `容器有内存限制（${limit}），但服务器没有设置 maxmemory，键占满内存时它会被终止。请把 maxmemory 设得低于该限制。`,
   'create-repeats': () => '节点组成集群后，创建命令会失败，并被无休止地重试。请在不会重启的容器中，仅在 CLUSTER INFO 显示尚未分配槽位时创建。',
   'same-volume-folder': (folder) => `这些卷都指向文件夹 ${folder}，使用它们的服务器可能互相覆盖文件。请为每个卷指定各自的路径。`,
@@ -155,7 +177,7 @@ export const reviewZh: Wording<typeof reviewEn> = {
     tooLarge: '文件超过 1,000 个或 4 MB。请打开只包含部署文件的文件夹。',
     shape: (primaries, replicas, sentinels) => `${primaries} 个主节点，${replicas} 个副本${sentinels === undefined ? '' : `，${sentinels} 个哨兵`}`,
     nodeCount: (count) => `${count} 个节点`,
-    finding: ({ code, detail }) => FINDINGS[code](detail),
+    finding: ({ code, detail, precautions }) => FINDINGS[code](detail) + precautions.map((each) => PRECAUTIONS[each]).join(''),
     likewise: (details) => `同样的还有：${details.map(inChinese).join('；')}。`,
     nothing: '没有发现问题。',
     notJudged: '未能判断',

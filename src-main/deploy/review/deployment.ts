@@ -66,6 +66,12 @@ export interface Server extends Settings {
   readonly dataFile: StoredPath | undefined
   /** Its snapshot, also if it saves none or loads an append-only file. */
   readonly snapshotFile: StoredPath | undefined
+  /** Whether it starts again in the role that a failover has given it, or as a sentinel with the primary of that time. */
+  keepsRole: boolean
+  /** Whether its image looks up the other nodes' addresses at each start. */
+  readonly findsPeers: boolean
+  /** Of its container. */
+  memoryLimitBytes?: number
 }
 
 export interface Login {

@@ -1,9 +1,12 @@
+import { PRECAUTIONS, precautionsOf } from './precautions.ts'
 import type { ProblemCode, ReviewCode, ReviewFinding, UnjudgedCode, WarningCode } from './review-data.ts'
 import { unsetVariablesIn } from './unknown.ts'
 
 type Wordings<Code extends string> = Readonly<Record<Code, (detail: string) => string>>
 
 const primaries = (count: string): string => (count === '1' ? '1 primary' : `${count} primaries`)
+/** @param place what replaces `requirepass`, if anything does */
+const setPassword = (place: string): string => `${place === '' ? 'Set requirepass' : `Give the user default a password in place of nopass (${place}), for requirepass has no effect here`}. Replicas then need masterauth, and sentinels "sentinel auth-pass".`
 
 const PROBLEMS: Wordings<ProblemCode> = {
   'no-nodes': () => 'No Redis or Valkey server was found in these files.',
@@ -35,10 +38,11 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'announces-nobody': (address) => `It announces ${address}, where the others do not find it. Announce the address and port on which it listens, or those that are published.`,
   'binds-loopback': (host) => `The node listens only on ${host}, where nobody else reaches it. Bind the address that it announces, or 0.0.0.0.`,
   'binds-foreign': (host) => `The server binds ${host}, which is not an address of its container, so it will not start. Bind 0.0.0.0.`,
-  'protected-mode': () => 'Protected mode is on and there is no password, so the server refuses everybody from another address. Set requirepass and masterauth.',
+  'protected-mode': (place) => `Protected mode is on and there is no password, so the server refuses everybody from another address. ${setPassword(place)}`,
   'no-common-network': () => 'These nodes share no network and announce no address of the host, so they cannot reach each other.',
   'outside-subnet': (address) => `The address ${address} is not in a subnet of its network, so Docker will not start the container.`,
   'no-masterauth': () => 'There is a password but no masterauth, so a replica cannot log in to its primary.',
+  'no-masteruser': () => 'The user default is off, so a replica cannot log in to its primary. Set masteruser and masterauth to a user that may replicate.',
   'wrong-password': (setting) => `The login (${setting}) is missing, or is not one that the server accepts.`,
   'unknown-member': (address) => `The cluster is created with ${address}, but no node of these files is there.`,
   'too-few-primaries': (count) => `This would make ${primaries(count)}, and the command refuses fewer than 3. Add nodes, or ask for fewer replicas.`,
@@ -46,7 +50,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'not-confirmed': () => 'The create command asks for "yes", and nobody can type it there. Add --cluster-yes.',
   'meet-unreachable': (address) => `The create command tells all nodes to meet at ${address}, where they do not reach that node's bus. It will wait for ever.`,
   'unknown-primary': (address) => `The primary is said to be at ${address}, but no server of these files is reached there.`,
-  'replica-cycle': () => 'These servers are replicas of each other, so none is a primary and all refuse writes. Remove replicaof from one.',
+  'replica-cycle': () => 'These servers are replicas of each other, so none is a primary and all refuse writes. Remove replicaof from the one that has the keys.',
   'foreign-snapshot': (versions) => `The replica cannot load its primary's snapshot (${versions}), so it never syncs. Use one server and version for both.`,
   'sentinel-hostname': (host) => `Sentinel will not start with the name ${host}. Add "sentinel resolve-hostnames yes", or give an IP address.`,
   'sentinel-file': () => 'Sentinel will not start without a configuration file that it can write. Copy the file to a writable place first.',
@@ -67,7 +71,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'inside-address': (address) => `Redirects name ${address || 'the container\'s own address'}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines. For those, set cluster-announce-ip to an address of the host.`,
   'sentinel-inside-address': (address) => `Sentinel gives clients ${address}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines.`,
   'docker-desktop-name': (host) => `Only Docker Desktop knows ${host} by itself. On Linux it needs extra_hosts, and clients on the host need it in their hosts file.`,
-  'open-to-all': () => 'There is no password, and anybody who reaches the machine can connect. Set requirepass and masterauth.',
+  'open-to-all': (place) => `There is no password, and anybody who reaches the machine can connect. ${setPassword(place)}`,
   'ignored-password': () => 'requirepass has no effect: an aclfile or a "user default" line replaces it. Give the user default its password there.',
   'open-user': (user) => `Anybody can log in without a password (${user}). Replace nopass with one.`,
   'few-primaries': (count) => `With ${primaries(count)}, no majority is left to replace one that fails. redis-cli wants at least 3.`,
@@ -90,7 +94,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'keys-not-kept': (path) => `${path} is not on a persistent volume, so the keys are gone when the container or pod is replaced.`,
   'no-persistence': () => 'Nothing is saved to disk. A primary that restarts comes back empty, and its replicas copy that. Set appendonly yes.',
   'tiny-value': (setting) => `This is too small to work with (${setting}). Check its unit: sizes count in bytes, and timeouts in milliseconds.`,
-  'over-memory-limit': (limit) => `maxmemory is more than 80% of the container's memory limit (${limit}), so the server may be killed before it gets there. Lower it, or raise the limit.`,
+  'over-memory-limit': (limit) => `maxmemory is more than 80% of the container's memory limit (${limit}), so the server may be killed before it gets there. Raise the limit, or lower maxmemory.`,
   'no-maxmemory': (limit) => `The container has a memory limit (${limit}) but the server has no maxmemory, so it is killed when its keys fill that. Set maxmemory below the limit.`,
   'create-repeats': () => 'Once the nodes form a cluster, the create command fails, and it is tried again for ever. Create only if CLUSTER INFO shows no assigned slots, in a container that is not restarted.',
   'same-volume-folder': (folder) => `These volumes are all the folder ${folder}, so servers that use them may overwrite each other's files. Give each its own path.`,
@@ -101,6 +105,10 @@ const WARNINGS: Wordings<WarningCode> = {
   'old-state': (file) => `${file} of an earlier cluster is among the files. The create command refuses such nodes, and its addresses may be out of date.`,
   'older-replica': () => 'This server is older than one that it may have to copy, and may not be able to read its snapshot. Use one version for all.',
   'mixed-servers': () => 'Redis and Valkey may have to copy each other here. They share a snapshot format only up to Redis 7.2 and Valkey 8.1. Use one of them for all.',
+  'roles-not-kept': () => 'A restart brings back the roles of these files. After a failover the old primary then leads again, and the writes since are lost. Keep replicaof and "sentinel monitor" in files that the servers can rewrite, in a folder that is kept, and that no start writes anew. Or let each start ask the sentinels for the primary.',
+  'addresses-not-kept': () => 'nodes.conf is kept, but the addresses in it are not. If all nodes come back at new ones, the cluster stays down until CLUSTER MEET gives them these. Announce addresses that stay, or run CLUSTER MEET at each start.',
+  'replica-memory': (limit) => `A replica holds all that its primary does, which may be more than 80% of this container's memory limit (${limit}). Raise the limit, or give the primary a maxmemory that fits.`,
+  'taken-variables': (file) => `There is no .env, so the variables were read from ${file}. Compose does not read that file.`,
   'node-failing': () => 'These nodes had failed, or could not be reached, when this was written.',
   'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix.`,
 }
@@ -132,6 +140,8 @@ const LEVELS = [['problem', PROBLEMS], ['warning', WARNINGS], ['unjudged', UNJUD
 
 /** Collects findings. The same one about several nodes becomes one. */
 export class Findings {
+  /** Whether all servers come back from a restart with their keys and roles. */
+  isRestartSafe = true
   readonly #found = new Map<string, { readonly code: ReviewCode; readonly detail: string; readonly names: Set<string> }>()
 
   add(code: ReviewCode, names: readonly string[], detail: string | number = ''): void {
@@ -168,7 +178,8 @@ export class Findings {
     const byCode = Map.groupBy(this.#found.values(), ({ code }) => code)
     return LEVELS.flatMap(([level, wordings]) => Object.keys(wordings).flatMap((code) => byCode.get(code as ReviewCode) ?? []).map(({ code, detail, names }) => {
       const shown = printable(detail)
-      return { code, detail: shown, names: [...names].map(printable), level, text: (wordings as Wordings<ReviewCode>)[code](shown) }
+      const precautions = precautionsOf(code, this.isRestartSafe)
+      return { code, detail: shown, names: [...names].map(printable), level, precautions, text: [(wordings as Wordings<ReviewCode>)[code](shown), ...precautions.map((each) => PRECAUTIONS[each])].join(' ') }
     }))
   }
 }

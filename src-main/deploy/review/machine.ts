@@ -99,7 +99,22 @@ export class Machine implements System {
   }
 
   program(name: string): Program | undefined {
-    return this.setup.programs(name, this)
+    const known = this.setup.programs(name, this)
+    return known && ((call) => (this.#isDownloaded(call) ? this.otherProgram(call) : known(call)))
+  }
+
+  /** The name of a downloaded file says nothing about what it does. */
+  #isDownloaded({ program, args, scope }: Call): boolean {
+    const script = program === 'ruby' ? (args[0] ?? '') : program
+    const path = new ScriptReader(this, scope).scriptAt(program === 'ruby' && !script.includes('/') ? `./${script}` : script)
+    return path !== undefined && this.files.textOf(path).startsWith('⟦')
+  }
+
+  /** Of what is downloaded, only the files with the name of a known program matter. */
+  #download({ program, args, scope }: Call): void {
+    const { options, operands } = optionsOf(args, program.endsWith('wget') ? 'OP' : 'o')
+    const named = options.get(program.endsWith('wget') ? 'O' : 'o') ?? operands.filter((word) => word.includes('://')).map((url) => posix.basename(url))
+    for (const path of named) if (this.program(posix.basename(path)) !== undefined) this.files.write(posix.resolve(scope.folder, options.get('P')?.[0] ?? '', path), unknown('download'))
   }
 
   readonly otherProgram: Program = (call) => {
@@ -109,6 +124,7 @@ export class Machine implements System {
     if (/^(apk|apt|apt-get|yum|dnf|openssl)$/.test(name) && args.some((arg) => /redis|valkey|^-(key)?out$/.test(arg))) this.files.doubt('/')
     if (name === 'apk' && args.includes('bash')) this.files.own.put('/bin/bash', { text: '' })
     if (BRINGS_FILES.test(name) && args.some((arg) => !/^-|^https?:/.test(arg) || name === 'wget')) this.files.doubt('/')
+    if (name === 'wget' || name === 'curl') this.#download(call)
     if (this.setup.image !== undefined && MAY_HARM.test([name, ...args].join(' '))) this.findings.add('run-time-step', [this.setup.name], name)
     if (/^ch(mod|own|grp)$/.test(name)) this.#changeAttributes(call)
     if (HARMLESS.test(name) || BRINGS_FILES.test(name)) return printUnknown(call)

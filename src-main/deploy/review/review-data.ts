@@ -7,14 +7,14 @@ export type ProblemCode =
   | 'announces-loopback' | 'announces-nobody' | 'binds-loopback' | 'binds-foreign' | 'protected-mode' | 'no-common-network' | 'outside-subnet' | 'no-masterauth' | 'wrong-password'
   | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'
   | 'tls-incomplete' | 'refused-compose' | 'refused-manifest' | 'service-without-pods' | 'slots-uncovered' | 'slots-failed' | 'read-only-data' | 'same-sentinel-id' | 'too-few-replicas' | 'http-probe'
-  | 'missing-program' | 'fails-second-start' | 'create-ends-container' | 'no-interpreter' | 'foreign-snapshot' | 'replica-cycle'
+  | 'missing-program' | 'fails-second-start' | 'create-ends-container' | 'no-interpreter' | 'foreign-snapshot' | 'replica-cycle' | 'no-masteruser'
 
 export type WarningCode =
   | 'inside-address' | 'sentinel-inside-address' | 'docker-desktop-name' | 'open-to-all' | 'few-primaries' | 'not-created' | 'standalone' | 'spare-port' | 'probe-port' | 'ignored-variable'
   | 'taken-from' | 'taken-dockerfile' | 'made-by-script' | 'few-sentinels' | 'no-replica' | 'monitors-nothing' | 'shared-sentinel-file' | 'no-masterauth-after-failover'
   | 'same-data-file' | 'failing-command' | 'state-not-kept' | 'node-failing' | 'open-slot' | 'older-replica' | 'keys-not-kept' | 'removes-data' | 'old-state'
   | 'no-persistence' | 'tiny-value' | 'over-memory-limit' | 'no-maxmemory' | 'create-repeats' | 'old-compose' | 'same-volume-folder' | 'no-masterauth-yet'
-  | 'ignored-password' | 'open-user' | 'mixed-servers' | 'named-after-container'
+  | 'ignored-password' | 'open-user' | 'mixed-servers' | 'named-after-container' | 'roles-not-kept' | 'addresses-not-kept' | 'replica-memory' | 'taken-variables'
 
 /** A part that the review did not understand, and so says nothing about. */
 export type UnjudgedCode =
@@ -23,6 +23,10 @@ export type UnjudgedCode =
 
 export type ReviewCode = ProblemCode | WarningCode | UnjudgedCode
 
+/** Steps without which following a finding's advice may lose keys. */
+export type Precaution =
+  | 'append-only' | 'new-place' | 'other-settings' | 'first-sync' | 'present-primary' | 'new-cluster' | 'new-address' | 'same-names' | 'eviction' | 'other-version' | 'lost-primary' | 'restart'
+
 export interface ReviewFinding {
   readonly code: ReviewCode
   readonly level: 'problem' | 'warning' | 'unjudged'
@@ -30,7 +34,8 @@ export interface ReviewFinding {
   readonly names: readonly string[]
   /** The port, address, path or reason that it is about. */
   readonly detail: string
-  /** What is wrong and what to do, in English. */
+  readonly precautions: readonly Precaution[]
+  /** What is wrong and what to do, with the precautions, in English. */
   readonly text: string
 }
 

@@ -29,6 +29,8 @@ export interface ReviewOptions {
 const USUAL_NAME = /(^|\/)(docker-)?compose\.ya?ml$/i
 const ABOUT_SERVERS = /redis|valkey/i
 const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insight|exporter|commander))|(redis|valkey)-server|^kind:.*(redis|valkey)/im
+const CHART_VALUES = /values[^/]*\.ya?ml$/i
+const SERVER_VALUES = /redis|valkey|^(sentinel|replica|master|cluster):/im
 const INSTALLS_CHART = /helm +(install|upgrade) .*(redis|valkey)/
 
 /** Says what these files would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. */
@@ -51,11 +53,16 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
     deployment.others.delete(name)
   }
   if (deployment.servers.length === 0 && deployment.findings.all.length === 0) {
-    const hints = chosen.filter(({ text }) => [NAMES_SERVER, MAKES_CLUSTER, INSTALLS_CHART].some((pattern) => pattern.test(text)))
+    const hints = chosen.filter(({ path, text }) => (CHART_VALUES.test(path) && SERVER_VALUES.test(text)) || [NAMES_SERVER, MAKES_CLUSTER, INSTALLS_CHART].some((pattern) => pattern.test(text)))
     deployment.findings.add(hints.length === 0 ? 'no-nodes' : 'no-server-found', hints.map(({ path }) => path))
   }
+  deployment.findings.isRestartSafe = deployment.servers.every(keepsKeys) && !deployment.findings.has('roles-not-kept', 'removes-data', 'named-after-container', 'same-data-file', 'same-volume-folder')
   const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
   return { kind, nodes, shape: deployment.findings.has('cluster-off') ? cluster : shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
+}
+
+function keepsKeys({ isSentinel, isInContainer, dataFile }: Server): boolean {
+  return isSentinel || (dataFile !== undefined && (dataFile.isPersistent || !isInContainer))
 }
 
 function followWithinLimits(deployment: Deployment, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {
@@ -137,6 +144,8 @@ function reportLeftovers(deployment: Deployment, files: readonly DeployFile[]): 
   const { used, findings } = deployment
   const dockerfiles = serverDockerfiles(deployment).map(({ path }) => shownPath(path))
   for (const file of files.filter(({ path }) => !used.has(path))) {
+    // A script that was set aside may be the one that creates the cluster.
+    if (isScript(file) && makesCluster(file)) findings.remove('not-created')
     const isAboutServers = ABOUT_SERVERS.test(file.path + file.text)
     if (isHelmTemplate(file) ? isAboutServers && /\.ya?ml$/.test(file.path) : isServerConf(file) && isTemplate(file) && deployment.servers.length === 0) findings.add('template', [file.path.replace(/\/templates\/.*/, '')])
     else if (isServerConf(file)) findings.add('unused-file', [file.path])

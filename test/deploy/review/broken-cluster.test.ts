@@ -14,7 +14,7 @@ volumes: { ${NUMBERS.map((n) => `d${n}: {}`).join(', ')} }
 }
 const exported = (format: DeployFormat): Record<string, string> => Object.fromEntries(exportFiles(format, plannedBlueprint(3, 1), DEFAULT_LAYOUT).map(({ path, text }) => [path, text]))
 
-it('finds nothing wrong with six nodes and a create command', () => expect(found(good)).toEqual([]))
+it('finds only that six nodes with a create command may get new addresses', () => expect(found(good)).toEqual(['addresses-not-kept n1,n2,n3,n4,n5,n6']))
 
 it.each([
   ['n3: { ', 'n3: { network_mode: none, ', 'unknown-member n3:6379'],
@@ -48,7 +48,7 @@ it('finds the slots that a script leaves out', () => {
 
 it('warns of the state of an earlier cluster', () => {
   const state = ['a', 'b'].map((digit) => `${digit.repeat(40)} 10.0.0.1:6379@16379 master - 0 0 1 connected\n`).join('')
-  expect(found({ ...edited(good, 'compose.yaml', 'd2:/data', './two:/data'), 'two/nodes.conf': state })).toEqual(['old-state n2 nodes.conf'])
+  expect(found({ ...edited(good, 'compose.yaml', 'd2:/data', './two:/data'), 'two/nodes.conf': state })).toEqual(['old-state n2 nodes.conf', 'addresses-not-kept n1,n2,n3,n4,n5,n6'])
 })
 
 it.each([

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { MANIFEST, REFUSED_EDITS } from './manifest-cases.ts'
-import { edited, found, reviewOf } from './reviewing.ts'
+import { edited, foundBeside, reviewOf } from './reviewing.ts'
 
+const found = foundBeside('addresses-not-kept')
 const PODS = 'cache-0,cache-1,cache-2'
 const good = { 'cache.yaml': `apiVersion: v1
 kind: ConfigMap
@@ -53,8 +54,8 @@ spec:
 
 const policy = (from: string): string => `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: guard }\nspec: { podSelector: {}, ingress: [{ from: [${from}] }] }\n---\n`
 
-it('finds nothing wrong with a StatefulSet, its ConfigMap and a Job', () => {
-  expect(reviewOf(good)).toMatchObject({ kind: 'kubernetes', findings: [], shape: { primaries: 3, replicas: 0 }, nodes: [{ name: 'cache-0', port: 7000 }, {}, {}] })
+it('finds only that a StatefulSet with its ConfigMap and a Job may get new addresses', () => {
+  expect(reviewOf(good)).toMatchObject({ kind: 'kubernetes', findings: [{ code: 'addresses-not-kept' }], shape: { primaries: 3, replicas: 0 }, nodes: [{ name: 'cache-0', port: 7000 }, {}, {}] })
 })
 
 it.each<[string, string, string[]]>([

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { edited, found, reviewOf } from './reviewing.ts'
+import { edited, found, foundBeside, reviewOf } from './reviewing.ts'
 
 const SENTINELS = 'watch-1,watch-2,watch-3'
 
 describe('a primary with a replica and three sentinels', () => {
+  const found = foundBeside('roles-not-kept')
   const good = {
     'compose.yaml': `services:
   main: { image: "redis:7.2", command: --requirepass pw --masterauth pw }
@@ -17,8 +18,8 @@ describe('a primary with a replica and three sentinels', () => {
     'sentinel.conf': 'sentinel resolve-hostnames yes\nsentinel monitor shop main 6379 2\nsentinel auth-pass shop pw\n',
   }
 
-  it('has nothing wrong, and gets no advice on clusters', () => {
-    expect(reviewOf(good)).toMatchObject({ findings: [], shape: { primaries: 1, replicas: 1, sentinels: 3 } })
+  it('only forgets its roles, and gets no advice on clusters', () => {
+    expect(reviewOf(good)).toMatchObject({ findings: [{ code: 'roles-not-kept' }], shape: { primaries: 1, replicas: 1, sentinels: 3 } })
     expect(reviewOf(good).nodes.map(({ role }) => role)).toEqual(['primary', 'replica', 'sentinel', 'sentinel', 'sentinel'])
   })
 
@@ -64,8 +65,8 @@ describe('a primary with a replica and three sentinels', () => {
     ['compose.yaml', 'main 6379', 'main 6379 --save ""', ['no-persistence copy']],
     ['compose.yaml', 'main 6379', 'main 6379 --maxmemory 4', ['tiny-value copy maxmemory 4']],
     ['sentinel.conf', 'shop pw', 'shop pw\nsentinel down-after-milliseconds shop 5', [`tiny-value ${SENTINELS} down-after-milliseconds shop 5`]],
-    ['compose.yaml', 'command: --replicaof', 'mem_limit: 256m, command: --maxmemory 1gb --replicaof', ['over-memory-limit copy 256 MiB']],
-    ['compose.yaml', 'command: --replicaof', 'mem_limit: 2g, command: --maxmemory 1gb --replicaof', []],
+    ['compose.yaml', 'command: --replicaof', 'mem_limit: 256m, command: --maxmemory 1gb --replicaof', ['over-memory-limit copy 256 MiB', 'replica-memory copy 256 MiB']],
+    ['compose.yaml', 'command: --replicaof', 'mem_limit: 2g, command: --maxmemory 1gb --replicaof', ['replica-memory copy 2048 MiB']],
     ['compose.yaml', 'command: --replicaof', 'restart: allways, command: --replicaof', ['unread-part copy restart: allways']],
     ['compose.yaml', 'command: --replicaof', 'healthcheck: { interval: 10, timeout: 1m30s }, command: --replicaof', ['unread-part copy healthcheck.interval: 10']],
     ['compose.yaml', 'main 6379', 'main 6379 --rename-command FLUSHAL x', ['unread-part copy rename-command FLUSHAL', 'unread-part copy rename-command flushal']],
@@ -98,7 +99,7 @@ it('knows Bitnami\'s replicas and sentinels', () => {
   main: { image: bitnami/redis, environment: { REDIS_REPLICATION_MODE: master, REDIS_PASSWORD: pw, REDIS_MASTER_PASSWORD: pw } }
   copy: { image: bitnami/redis, environment: { REDIS_REPLICATION_MODE: slave, REDIS_MASTER_HOST: main, REDIS_PASSWORD: pw, REDIS_MASTER_PASSWORD: pw } }
   watch: { image: bitnami/redis-sentinel, scale: 3, environment: [REDIS_MASTER_HOST=main, REDIS_MASTER_PASSWORD=pw] }` }
-  expect(reviewOf(files)).toMatchObject({ findings: [], shape: { primaries: 1, replicas: 1, sentinels: 3 } })
+  expect(reviewOf(files)).toMatchObject({ findings: [{ code: 'roles-not-kept' }], shape: { primaries: 1, replicas: 1, sentinels: 3 } })
   expect(found(edited(files, 'compose.yaml', 'REDIS_MASTER_HOST=main, ', ''))).toEqual([`unknown-primary ${SENTINELS} redis:6379`])
 })
 

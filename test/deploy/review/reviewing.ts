@@ -1,5 +1,5 @@
 import { isMissedIfAbsent } from '../../../src-main/contract/review.ts'
-import type { Review } from '../../../src-main/deploy/review/review-data.ts'
+import type { Review, ReviewCode } from '../../../src-main/deploy/review/review-data.ts'
 import { reviewFiles } from '../../../src-main/deploy/review/review.ts'
 
 /** The texts of a folder's files by their paths. */
@@ -22,4 +22,9 @@ export function edited(folder: Folder, path: string, from: string | RegExp, to: 
   const text = folder[path]!.replace(from, () => to)
   if (text === folder[path]) throw new Error(`${path} has no ${String(from)}`)
   return { ...folder, [path]: text }
+}
+
+/** For the edits of a folder that has this warning in any case, and a test of its own for it. */
+export function foundBeside(code: ReviewCode): typeof found {
+  return (folder) => linesOf({ findings: reviewOf(folder).findings.filter((finding) => finding.code !== code) })
 }

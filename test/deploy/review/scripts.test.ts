@@ -188,7 +188,7 @@ it('does not take an image for the Dockerfile that another service builds', () =
     'compose.yaml': 'main: { image: "redis:7.2" }\ncopy: { image: "redis:7.2", command: --replicaof main 6379 }\nwatch: { build: . }\ntools: { image: acme/redis, command: tail -f /dev/null }',
     'Dockerfile': 'FROM redis:6.0\nCOPY sentinel.conf /\nENTRYPOINT ["redis-sentinel", "/sentinel.conf"]',
     'sentinel.conf': 'sentinel monitor m main 6379 2',
-  })).toEqual(['quorum-too-high watch 2 > 1', 'old-compose compose.yaml'])
+  })).toEqual(['quorum-too-high watch 2 > 1', 'old-compose compose.yaml', 'roles-not-kept main,copy,watch'])
 })
 
 it('only warns of a missing masterauth where all nodes may become primaries', () => {

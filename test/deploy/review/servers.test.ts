@@ -4,7 +4,7 @@ import { edited, found } from './reviewing.ts'
 import { LOGINS, pairOf, withUsers } from './server-cases.ts'
 
 it.each(LOGINS)('knows the password of default with %j and the ACL file %j', (conf, acl, password) => {
-  const expected = password === 'pw' ? [] : ['wrong-password copy masterauth', ...(password === '' ? ['open-to-all main'] : []), 'ignored-password main']
+  const expected = password === 'pw' ? [] : [password === undefined && !/ on /.test(conf + acl) || / reset /.test(conf) ? 'no-masteruser copy' : 'wrong-password copy masterauth', ...(password === '' ? [`open-to-all main ${conf.includes('aclfile') ? 'aclfile' : 'user default'}`] : []), 'ignored-password main']
   expect(found(withUsers(conf, acl))).toEqual(expected)
 })
 

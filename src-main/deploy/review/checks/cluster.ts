@@ -1,20 +1,23 @@
 import { isIP } from 'node:net'
 import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
-import { type Creation, type Deployment, isClustered, isStandIn, portsOf, type Server, valueOf } from '../deployment.ts'
+import { bytesOf, type Creation, type Deployment, isClustered, isStandIn, portsOf, type Server, valueOf } from '../deployment.ts'
 import type { Review, ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, reach, serverAt, sharesNetwork, splitAddress } from './reach.ts'
-import { checkVersions } from './snapshots.ts'
+import { checkReplicaMemory, checkVersions } from './snapshots.ts'
 
 /** Looks for what keeps the nodes of a cluster from meeting, or clients from following its redirects. @returns the cluster that would form */
 export function checkCluster(deployment: Deployment): Review['shape'] {
   const { findings, servers } = deployment
   const nodes = servers.filter((server) => isClustered(server) && server.isWhole)
   for (const node of nodes) checkNode(deployment, node, nodes)
-  for (const server of servers) {
+  if (!deployment.isExport && !findings.all.some(({ detail }) => detail === 'cluster meet')) checkAddressesKept(deployment, nodes)
+  // Beside replicas or sentinels, a cluster setting is a leftover.
+  const isReplication = !servers.some(isClustered) && servers.some((server) => server.isSentinel || server.directives.has('replicaof'))
+  for (const server of isReplication ? [] : servers) {
     const isMeantForCluster = [...server.directives.keys()].some((name) => /^cluster-(announce|config-file)/.test(name))
     if (isMeantForCluster && isOff(server) && !server.directives.has('replicaof')) findings.add('cluster-off', [server.name])
   }
@@ -27,12 +30,16 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
   const mayBeCreated = deployment.creations.length > 0 || findings.has('unknown-command', 'unread-script', 'unknown-image', 'no-server-found')
   if (shape === undefined && servers.some(isClustered) && !mayBeCreated) findings.add('not-created', [])
   // Without replicas, nobody needs masterauth yet; one that is wrong is still worth knowing.
-  const mayAllBePrimaries = shape === undefined && nodes.length >= 3 && nodes.length < 6
+  const mayAllBePrimaries = shape === undefined && nodes.length < 6
   for (const node of nodes) {
     if (node.directives.has('masterauth') || (shape?.replicas !== 0 && !mayAllBePrimaries)) checkReplicaLogin(deployment, node, nodes)
     else if (mayAllBePrimaries && accepts(node, NO_LOGIN) !== true) findings.add('no-masterauth-yet', [node.name])
   }
-  for (const node of shape?.replicas === 0 ? [] : nodes) checkVersions(deployment, node, nodes)
+  const [largest] = nodes.toSorted((a, b) => bytesOf(b, 'maxmemory') - bytesOf(a, 'maxmemory'))
+  for (const node of shape?.replicas === 0 ? [] : nodes) {
+    checkVersions(deployment, node, nodes)
+    if (bytesOf(largest!, 'maxmemory') > bytesOf(node, 'maxmemory')) checkReplicaMemory(deployment, node, largest!)
+  }
   return shape
 }
 
@@ -62,6 +69,13 @@ export function announcedHost({ creations }: Deployment, node: Server): string {
 function goesByHost(node: Server): boolean {
   const ip = valueOf(node, 'cluster-announce-ip')
   return ip !== undefined && !isAddressOf(node.place, ip)
+}
+
+/** Nodes look for each other only at the addresses in nodes.conf. One that keeps its address is found by all. */
+function checkAddressesKept({ findings }: Deployment, nodes: readonly Server[]): void {
+  const moves = (node: Server): boolean => node.place.kind !== 'host' && !node.findsPeers && isStandIn(valueOf(node, 'cluster-announce-ip') ?? node.place.ip)
+  if (!nodes.every(moves) || nodes.every(({ place }) => place === nodes[0]!.place)) return
+  for (const { name, stateFile } of nodes) if (stateFile?.isPersistent === true) findings.add('addresses-not-kept', [name])
 }
 
 function checkNode(deployment: Deployment, node: Server, nodes: readonly Server[]): void {

@@ -11,13 +11,22 @@ export function accepts(server: Server, { user = 'default', password }: Login): 
   if (server.users === undefined || !server.isWhole || isUnknown(user)) return undefined
   const rules = rulesOf(server, server.users, user)
   if (rules.some((rule) => rule.startsWith('⟦')) || server.users.some(([name = '']) => isUnknown(name) && rules.length === 0)) return undefined
-  if (!/^on$/i.test(rules.findLast((rule) => /^(on|off|reset)$/i.test(rule)) ?? '')) return false
+  if (!isEnabled(rules)) return false
   const secrets = secretsOf(rules)
   // A password that nobody asks for is an error to the server.
   if (secrets.includes('nopass')) return password === undefined || user !== 'default' || (isUnknown(password) ? undefined : false)
   if (password === undefined) return false
   if (secrets.includes(hashed(password))) return true
   return isUnknown(password) || secrets.some(isUnknown) ? undefined : false
+}
+
+function isEnabled(rules: readonly string[]): boolean {
+  return /^on$/i.test(rules.findLast((rule) => /^(on|off|reset)$/i.test(rule)) ?? '')
+}
+
+/** Where the user default gets its password; empty if that is `requirepass`. */
+export function passwordPlace(server: Server): string {
+  return valueOf(server, 'aclfile') !== undefined ? 'aclfile' : server.users?.some(([name]) => name === 'default') === true ? 'user default' : ''
 }
 
 /** Users are loaded after `requirepass`. A line for `default` replaces that password, and an ACL file does so even without one. */
@@ -64,6 +73,7 @@ export function checkLogin({ findings }: Deployment, name: string, login: Login,
   const isAccepted = accepts(server, login)
   if (isAccepted === undefined && server.isWhole) findings.addUnknown(name, setting)
   if (isAccepted !== false) return
-  if (code === 'wrong-password' && setting === 'masterauth' && login.password === undefined) findings.add('no-masterauth', [name])
+  if (setting === 'masterauth' && login.user === undefined && !isEnabled(rulesOf(server, server.users ?? [], 'default'))) findings.add('no-masteruser', [name])
+  else if (code === 'wrong-password' && setting === 'masterauth' && login.password === undefined) findings.add('no-masterauth', [name])
   else findings.add(code, [name], code === 'wrong-password' ? setting : '')
 }

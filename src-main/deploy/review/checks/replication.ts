@@ -8,7 +8,7 @@ import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, machineOf, serverAt, sharesNetwork } from './reach.ts'
-import { checkSnapshot, checkVersions } from './snapshots.ts'
+import { checkReplicaMemory, checkSnapshot, checkVersions } from './snapshots.ts'
 
 const NOT_REPLICATED = / (acl|bgrewriteaof|bgsave|client|config|debug|keys|module|monitor|save|shutdown)$/
 /** What Sentinel sends to the servers that it watches. */
@@ -79,6 +79,7 @@ function checkReplica(deployment: Deployment, replica: Server): Server | undefin
   if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
   if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
   if (primary !== undefined) checkSnapshot(deployment, replica, primary)
+  if (primary !== undefined) checkReplicaMemory(deployment, replica, primary)
   if (primary?.isWhole === true && replica.isWhole) for (const name of mismatchesOf(primary, replica)) deployment.findings.add('unread-part', [replica.name], name)
   return primary
 }
@@ -126,6 +127,12 @@ function checkNetworks({ findings }: Deployment, server: Server, primary: Server
   if (visitors.some(isApart)) findings.add('unread-part', [server.name], 'networks')
 }
 
+/** A script that asks for the primary at each start gives an address that is not known. */
+function checkRolesKept({ findings }: Deployment, group: readonly Server[]): void {
+  if (group.some((server) => !server.isWhole || isUnknown(valueOf(server, 'replicaof') ?? ''))) return
+  for (const { name, keepsRole } of group) if (!keepsRole) findings.add('roles-not-kept', [name])
+}
+
 function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf: ReadonlyMap<Server, Server | undefined>): void {
   const { findings } = deployment
   const names = watches.map(({ sentinel }) => sentinel.name)
@@ -151,6 +158,7 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     checkDatabases(deployment, [primary, ...replicas], 'databases', '16')
     checkNetworks(deployment, sentinel, primary, watches.map((watch) => watch.sentinel), sentinelOption(sentinel, 'announce-ip')?.[0])
     if (replicas.every((replica) => valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
+    if (replicas.length > 0 && !deployment.isExport) checkRolesKept(deployment, [primary, ...replicas, sentinel])
     // After a failover each of them may have to copy any other.
     for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
     for (const replica of replicas) {

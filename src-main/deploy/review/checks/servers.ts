@@ -5,7 +5,7 @@ import { shownPath } from '../opened-files.ts'
 import type { ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
-import { accepts, checkPasswords, NO_LOGIN } from './logins.ts'
+import { accepts, checkPasswords, NO_LOGIN, passwordPlace } from './logins.ts'
 import { answersAt, boundHosts, isAddressOf, machineOf, reach, splitAddress } from './reach.ts'
 
 /** Looks for what keeps any server from starting or from being reached, whatever its role. */
@@ -108,11 +108,11 @@ function checkListening(deployment: Deployment, server: Server): void {
   if (accepts(server, NO_LOGIN) !== true) return
   const mode = valueOf(server, 'protected-mode')?.replace(/^yes$/i, 'yes')
   // Before Redis 7, a `bind` line turns protected mode off.
-  if (mode === 'yes' && !(server.directives.has('bind') && isBefore(server.version, 700))) return isAsked ? findings.add('protected-mode', [name]) : undefined
+  if (mode === 'yes' && !(server.directives.has('bind') && isBefore(server.version, 700))) return isAsked ? findings.add('protected-mode', [name], passwordPlace(server)) : undefined
   if (mode === undefined) return findings.add('unknown-value', [name], 'protected-mode')
   const isExposed = place.kind === 'host' || place.published.some(({ hostIp }) => !isLoopback(hostIp.replace(/[[\]]/g, ''))) || place.routes.some(({ isExposed: is }) => is)
   const needsCertificate = valueOf(server, 'port') === '0' && valueOf(server, 'tls-auth-clients') !== 'no'
-  if (isExposed && !needsCertificate) findings.add('open-to-all', [name])
+  if (isExposed && !needsCertificate) findings.add('open-to-all', [name], passwordPlace(server))
 }
 
 function checkPublished({ servers, findings }: Deployment, place: Place): void {

@@ -29,6 +29,7 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   const server: Server = {
     ...settings, place, version: image?.version, startedBy: isStarted ? name : undefined, isInContainer: image !== undefined, isCertain: call.isCertain,
     name: image === undefined && configFile !== undefined ? (files.read(configFile)?.origin ?? name) : name,
+    keepsRole: keepsRole(machine, call, configFile), findsPeers: image?.family === 'bitnami-cluster',
     stateFile: storedPath(files, statePath), dataFile: storedPath(files, isFolderKnown ? dataPath(settings, folder, image?.version) : undefined), snapshotFile: storedPath(files, isFolderKnown ? snapshotPath(settings, folder) : undefined),
   }
   if (settings.isSentinel && (configFile === undefined || files.locate(configFile).mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
@@ -39,6 +40,13 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   machine.mustReach(call)
   if (!isRepeat(machine, server)) add(machine, server, call)
   return true
+}
+
+/** A failover is kept by a rewrite of the configuration file. That renames a new file onto it, which fails if the file is itself a mount. */
+function keepsRole({ files, setup }: Machine, { args }: Call, configFile: string | undefined): boolean {
+  if (configFile === undefined || files.written.has(configFile) || args.some((arg) => /^--(replica|slave)of\b/i.test(arg))) return false
+  const { mount } = files.locate(configFile)
+  return setup.image === undefined || (mount?.isPersistent === true && mount.isReadOnly !== true && mount.target !== configFile)
 }
 
 function dataPath(settings: Settings, folder: string, version: ServerVersion | undefined): string | undefined {

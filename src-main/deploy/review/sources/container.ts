@@ -99,7 +99,8 @@ function machineOf(deployment: Deployment, container: Container): Machine {
 
 function checkMemory({ name, memoryLimitBytes }: Container, { servers, findings }: Machine): void {
   const limit = `${Math.round(memoryLimitBytes / 2 ** 20)} MiB`
-  // A replica holds what its primary does, whatever its own maxmemory.
+  // A replica is compared with its primary once that is known.
+  for (const server of servers) server.memoryLimitBytes = memoryLimitBytes
   const isUnbounded = servers.some((server) => server.isWhole && !server.isSentinel && !server.directives.has('replicaof') && bytesOf(server, 'maxmemory') === 0 && !isUnknown(valueOf(server, 'maxmemory') ?? ''))
   if (memoryLimitBytes < LEAST_MEMORY_BYTES) findings.add('tiny-value', [name], `memory: ${memoryLimitBytes}`)
   else if (servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) * LEAST_MEMORY_PER_MAXMEMORY > memoryLimitBytes) findings.add('over-memory-limit', [name], limit)
@@ -116,11 +117,13 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
   const written = servers.flatMap(({ stateFile, dataFile }) => [stateFile, dataFile])
   if (container.readOnlyField !== undefined && (files.hasWrittenOutsideMounts || written.some((file) => file?.store === files.own))) findings.add('unread-part', [name], container.readOnlyField)
   for (const server of servers) {
-    const { dataFile, stateFile } = server
+    const { dataFile, stateFile, snapshotFile } = server
     // Without a mount and without a setting for it, nobody has asked to keep the keys.
     const isAskedToKeep = (isOn(server, 'appendonly') || server.directives.has('save')) && image.family === 'official' && container.hasOtherMounts !== true
     const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !(image.family === 'official' && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store }) => isPersistent === true && store !== deployment.opened))
     const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
+    // Turning persistence on would not be enough here.
+    if (dataFile === undefined && snapshotFile?.isPersistent === false && place.kind === 'pod' && !isReported && !server.directives.has('replicaof')) findings.add('keys-not-kept', [name], snapshotFile.seenPath)
     if (dataFile?.isPersistent === false && !isInContainer && !isReported && !findings.has('read-only-data')) findings.add('keys-not-kept', [name], dataFile.seenPath)
   }
   checkMemory(container, machine)

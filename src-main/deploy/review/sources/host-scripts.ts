@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import type { DeployFile } from '../../deploy-data.ts'
-import { type Deployment, isOn, valueOf } from '../deployment.ts'
+import { type Deployment, isClustered, isOn, listeningPorts, valueOf } from '../deployment.ts'
 import { FileTree, isWithin } from '../file-tree.ts'
 import { Machine } from '../machine.ts'
 import { OPENED, openedPath, shownPath } from '../opened-files.ts'
@@ -8,6 +8,7 @@ import { unknown } from '../unknown.ts'
 import { MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
 import { hostPrograms } from './docker-commands.ts'
 import { UNIT_KEY } from './known-fields.ts'
+import { type Recipe, recipesOf } from './makefile.ts'
 import { Docker } from './services.ts'
 
 /* Scripts, Makefiles, Procfiles and systemd units: what the user runs on the machine itself. */
@@ -49,13 +50,26 @@ export function hostMachine(docker: Docker, name: string, folder: string, enviro
   })
 }
 
-/** The recipes of a Makefile that start, create or write something, each as a script. */
-function recipesOf(text: string): string[] {
-  const asShell = (make: string): string => make.replace(/\$\$|\$\(shell |\$\((\w+)\)/g, (sign, name?: string) => (sign === '$$' ? '$' : name === undefined ? '$(' : `\${${name}}`))
-  const joined = text.replace(/\r\n?/g, '\n').replace(/\\\n\t?/g, ' ')
-  const variables = [...joined.matchAll(/^(?:export )?(\w+)[ \t]*[:?]?=[ \t]*([^#"\n]*)/gm)].map(([, name, value]) => `${name}="${asShell(value!).replace(/ +$/, '')}"\n`).join('')
-  const recipes = [...joined.matchAll(/(?:^\t.*\n?)+/gm)].map(([recipe]) => asShell(recipe).replace(/^\t[@-]*(.*)$/gm, '(:; $1\n)'))
-  return recipes.filter((recipe) => STARTS_SERVER.test(recipe) || MAKES_CLUSTER.test(recipe) || />.*\.conf/.test(recipe)).map((recipe) => `CURDIR=$PWD\n${variables}${recipe}`)
+/** The ports of the machine that a recipe takes by itself, and whether it starts more than a lone server. */
+function trialOf({ deployment }: Docker, { path }: DeployFile, recipe: Recipe): Recipe & { readonly ports: number[]; readonly isGroup: boolean } {
+  const scratch = deployment.scratch(deployment.opened.copy())
+  hostMachine(new Docker(scratch), path, posix.dirname(openedPath(path))).follow(['sh', '-c', recipe.script])
+  const ports = [...scratch.places.flatMap(({ published }) => published.map(({ hostPort }) => hostPort)), ...scratch.servers.filter(({ place }) => place.kind === 'host').flatMap(listeningPorts)]
+  return { ...recipe, ports: ports.filter((port) => port > 0), isGroup: scratch.servers.length > 1 || scratch.servers.some(isClustered) }
+}
+
+/** The recipes that start, create or write something. Targets that need the same port, and that no target makes together, are different ways to start. */
+function scriptsOfMakefile(docker: Docker, file: DeployFile, { findings }: Machine): string[] {
+  const recipes = recipesOf(file.text).filter(({ script }) => STARTS_SERVER.test(script) || MAKES_CLUSTER.test(script) || />.*\.conf/.test(script))
+  for (const { target, unread } of recipes) if (unread !== undefined) findings.add('unread-part', [`${file.path}: ${target}`], unread)
+  const trials = recipes.filter(({ unread }) => unread === undefined).map((recipe) => trialOf(docker, file, recipe))
+  const chosen: typeof trials = []
+  for (const trial of trials.toSorted((a, b) => Number(b.isGroup) - Number(a.isGroup))) {
+    const isOtherWay = chosen.some(({ ports, madeBy }) => ports.some((port) => trial.ports.includes(port)) && ![...madeBy].some((target) => trial.madeBy.has(target)))
+    if (isOtherWay) findings.add('unread-part', [file.path], `make ${trial.target}`)
+    else chosen.push(trial)
+  }
+  return trials.filter((trial) => chosen.includes(trial)).map(({ script }) => script)
 }
 
 /** The processes of a Procfile run side by side. */
@@ -67,7 +81,7 @@ function follow(docker: Docker, file: DeployFile): Machine {
   const path = openedPath(file.path)
   const machine = hostMachine(docker, file.path, posix.dirname(path))
   const hadOthers = docker.deployment.host.hasOthers
-  const parts = MAKEFILE.test(path) ? recipesOf(file.text) : PROCFILE.test(path) ? processesOf(file.text) : undefined
+  const parts = MAKEFILE.test(path) ? scriptsOfMakefile(docker, file, machine) : PROCFILE.test(path) ? processesOf(file.text) : undefined
   for (const words of parts?.map((part) => ['sh', '-c', part]) ?? [['sh', path, unknown('arguments')]]) {
     machine.isBlocked = false
     machine.follow(words)

@@ -35,6 +35,8 @@ function startAgain(first: Machine, words: readonly string[], files: FileTree): 
   const second = restarted(first, { files })
   second.follow(words)
   if (second.servers.length === 0 && second.findings.size === 0) return findings.add('fails-second-start', [setup.name])
+  // A script may write the configuration only while there is none.
+  for (const [at, server] of servers.entries()) server.keepsRole = second.servers[at]?.keepsRole ?? server.keepsRole
   const countBefore = findings.size
   findings.addAll(second.findings)
   reportRemoved(first, files)

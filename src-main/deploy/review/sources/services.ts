@@ -12,6 +12,8 @@ import { followContainer, MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
 import { builtImage, DOCKERFILE } from './dockerfile.ts'
 import type { RestartPolicy } from './second-start.ts'
 
+const PUBLIC_EXAMPLE = /^(k8s\.gcr\.io|registry\.k8s\.io|gcr\.io\/google[_-]\w+)\//
+
 /** A service of a compose file, or a `docker run` in the same terms. */
 export interface Service {
   readonly name: string
@@ -163,13 +165,23 @@ function sizeBytesOf(size: unknown): number {
 /** The Dockerfiles that are about a server. */
 export function serverDockerfiles({ opened }: Deployment): { readonly path: string; readonly text: string }[] {
   const isOfServer = (text: string): boolean => /^[ \t]*FROM .*(redis|valkey)/im.test(text) || STARTS_SERVER.test(text) || /(redis|valkey)-[\d$].*\.tar|download\.redis|redis\/archive/.test(text)
-  return [...opened.files].filter(([path, { text }]) => DOCKERFILE.test(path) && isOfServer(text)).map(([path, { text }]) => ({ path, text }))
+  const runsServerScript = (path: string, text: string): boolean => (text.match(/[\w.-]{1,80}\.sh\b/g) ?? []).some((script) => STARTS_SERVER.test(opened.files.get(posix.join(posix.dirname(path), script))?.text ?? ''))
+  return [...opened.files].filter(([path, { text }]) => DOCKERFILE.test(path) && (isOfServer(text) || runsServerScript(path, text))).map(([path, { text }]) => ({ path, text }))
 }
 
-/** An image that no registry is known to have is taken for that of the only Dockerfile of a server, if its start depends on the image. */
+/** Those whose paths have all words of the image's name that any of them has. Of several, those whose own file names have its last word. */
+function namedAfter<File extends { readonly path: string }>(imageName: string, dockerfiles: readonly File[]): File[] {
+  const partsOf = (text: string): string[] => asciiLower(text).split(/[^a-z\d]+/)
+  const words = partsOf(imageName.replace(/^.*\/|[:@].*/g, '')).filter((word) => word !== 'redis' && word !== 'valkey' && dockerfiles.some(({ path }) => partsOf(shownPath(path)).includes(word)))
+  const matching = dockerfiles.filter(({ path }) => words.length > 0 && words.every((word) => partsOf(shownPath(path)).includes(word)))
+  return matching.length === 1 ? matching : matching.filter(({ path }) => partsOf(posix.basename(path)).includes(words.at(-1)!))
+}
+
+/** An image that no registry is known to have is taken for that of the only Dockerfile of a server, or the only one named after it, if its start depends on the image. */
 export function imageOrLocalBuild(deployment: Deployment, name: string, imageName: string, findings: Findings, dependsOnImage: boolean): { readonly image: Image; readonly dockerfile: string } {
   const image = imageNamed(imageName || unknown('image'))
-  const dockerfiles = image.family === 'other' && (soundsLikeServer(imageName) || (/cluster/.test(imageName) && !dependsOnImage)) ? serverDockerfiles(deployment) : []
+  const all = image.family === 'other' && !PUBLIC_EXAMPLE.test(imageName) && ([imageName, posix.basename(imageName)].some(soundsLikeServer) || (/cluster/.test(imageName) && !dependsOnImage)) ? serverDockerfiles(deployment) : []
+  const dockerfiles = all.length === 1 ? all : namedAfter(imageName, all)
   if (dockerfiles.length !== 1) return { image, dockerfile: '' }
   const { path, text } = dockerfiles[0]!
   deployment.used.add(shownPath(path))

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest'
+import { edited, type Folder, found, reviewOf } from './reviewing.ts'
+
+const LOGIN = 'requirepass pw\nmasterauth pw\n'
+const service = (name: string, command: string, more = ''): string => `  ${name}: { image: "redis:7.4", command: "${command}", volumes: ["./${name}:/data"]${more} }\n`
+const compose = (...services: string[]): Folder => ({ 'compose.yaml': `services:\n${services.join('')}` })
+const pair = (main: string, copy: string): Folder => ({ 'main.conf': `port 1\n${LOGIN}${main}`, 'copy.conf': `port 2\n${LOGIN}replicaof 127.0.0.1 1\n${copy}` })
+
+it.each<[string, string, string, string[]]>([
+  ['no-persistence', 'dir /a\nsave ""', 'dir /b', ['append-only', 'restart']],
+  ['same-data-file', 'dir /a', 'dir /a', ['new-place']],
+  ['replica-cycle', 'dir /a\nreplicaof 127.0.0.1 2', 'dir /b', ['first-sync']],
+  ['refused-setting', 'dir /a\napendonly yes', 'dir /b', ['other-settings']],
+  ['wrong-password', 'dir /a', 'dir /b\nmasterauth other', ['first-sync']],
+  ['tiny-value', 'dir /a\nmaxmemory 4', 'dir /b', []],
+  ['tiny-value', 'dir /a\nmaxmemory 4\nsave ""', 'dir /b', ['restart']],
+])('gives the advice on %s with the steps that keep the keys', (code, main, copy, precautions) => {
+  expect(reviewOf(pair(main, copy)).findings.find((finding) => finding.code === code)).toMatchObject({ precautions })
+})
+
+it('names the settings that change a login', () => {
+  expect(found(pair('dir /a\nuser default off', 'dir /b'))).toContain('no-masteruser copy.conf')
+  expect(reviewOf({ 'redis.conf': 'protected-mode no\nuser default on nopass +@all' }).findings[0]!.text).toContain('in place of nopass (user default)')
+})
+
+describe('roles after a failover', () => {
+  const watch = 'sentinel resolve-hostnames yes\nsentinel monitor shop main 6379 2\nsentinel auth-pass shop pw\n'
+  const kept = {
+    ...compose(service('main', '/data/redis.conf'), service('copy', '/data/redis.conf'), ...['a', 'b', 'c'].map((name) => service(name, '/data/sentinel.conf --sentinel'))),
+    'main/redis.conf': LOGIN, 'copy/redis.conf': `${LOGIN}replicaof main 6379`, 'a/sentinel.conf': watch, 'b/sentinel.conf': watch, 'c/sentinel.conf': watch,
+  }
+
+  it('are kept in files that the servers can rewrite', () => expect(found(kept)).toEqual([]))
+
+  it.each<[string, string, boolean]>([
+    ['/data/redis.conf --replicaof main 6379', './copy:/data', false],
+    ['/data/redis.conf', './copy/redis.conf:/data/redis.conf', false],
+    ['/in/redis.conf', './copy:/in:ro', false],
+    ["sh -c 'cp /data/redis.conf /data/own.conf; redis-server /data/own.conf'", './copy:/data', false],
+    ["sh -c '[ -f /data/own.conf ] || cp /data/redis.conf /data/own.conf; redis-server /data/own.conf'", './copy:/data', true],
+  ])('with %s and %s', (command, volume, isKept) => {
+    expect(found(edited(kept, 'compose.yaml', /copy: .*/, `copy: { image: "redis:7.4", command: "${command}", volumes: ["${volume}"] }`))).toEqual(isKept ? [] : ['roles-not-kept copy'])
+  })
+})
+
+it('warns of a cluster whose nodes all get new addresses', () => {
+  const cluster = (more: (name: string) => string): Folder => compose(...['a', 'b', 'c'].map((name) => service(name, `--cluster-enabled yes ${more(name)}`)))
+  expect(found(cluster(() => ''))).toEqual(['not-created', 'addresses-not-kept a,b,c'])
+  expect(found(cluster((name) => `--cluster-announce-ip ${name}`))).toEqual(['not-created'])
+})
+
+it.each<[string, string[]]>([['64M', ['replica-memory copy 64 MiB']], ['1G', []]])('compares a replica\'s limit of %s with its primary\'s size', (limit, findings) => {
+  expect(found(compose(service('main', '--maxmemory 800mb'), service('copy', '--replicaof main 6379', `, mem_limit: ${limit}`)))).toEqual(findings)
+})
