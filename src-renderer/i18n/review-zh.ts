@@ -135,7 +135,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'create-repeats': () => '节点组成集群后，创建命令会失败，并被无休止地重试。请在不会重启的容器中，仅在 CLUSTER INFO 显示尚未分配槽位时创建。',
   'same-volume-folder': (folder) => `这些卷都指向文件夹 ${folder}，使用它们的服务器可能互相覆盖文件。请为每个卷指定各自的路径。`,
   'old-compose': () => '只有 docker-compose 1 能读取把服务写在顶层的文件。请把它们放到“services:”之下。',
-  'no-masterauth-yet': () => '设置了密码却没有 masterauth。此节点一旦成为副本，将无法登录主节点。',
+  'no-masterauth-yet': () => '设置了密码却没有 masterauth。此节点一旦成为副本，将无法登录主节点。如果 default 用户已停用，还需要 masteruser。',
   'removes-data': (path) => `脚本在启动时删除 ${path}，因此服务器可能会丢失它的键或集群信息。`,
   'named-after-container': (path) => `${path} 以容器的主机名或地址命名。新容器的主机名和地址不同，启动时找不到这个文件。请使用固定的路径。`,
   'old-state': (file) => `这些文件中有旧集群的 ${file}。创建命令会拒绝这样的节点，其中的地址也可能已过时。`,

@@ -7,6 +7,10 @@ it.each([
   expect(found({ 'compose.yaml': `services: { a: { image: "redis:7.2", command: "sh -c '${start} create a:1 a:2 a:3'" } }` }).join()).toMatch(/^unknown-command a (redis-trib.rb|ruby)$/)
 })
 
+it.each(['ADD https://example.com/redis-trib.rb /data/', 'RUN wget https://example.com/redis-trib.rb'])('does not trust a download of an image by its name: %s', (line) => {
+  expect(found({ Dockerfile: `FROM redis:7.2\n${line}\nCMD ./redis-trib.rb create a:1 a:2 a:3` })).toEqual(['unknown-command Dockerfile redis-trib.rb'])
+})
+
 describe('a Makefile', () => {
   const two = 'one:\n\tredis-server --port 7000\ntwo:\n\tdocker run -p 7000:6379 redis:7.2\n'
 

@@ -22,6 +22,9 @@ export interface Build {
   readonly findings: Findings
 }
 
+/** A download with such a name must not be taken for that program. */
+const KNOWN_PROGRAM = /\/(redis|valkey)-(trib|cli|server|sentinel)(\.rb)?$/
+
 export const DOCKERFILE = /(^|\/)((docker|container)file([.-][^/]*)?|[^/]*\.dockerfile)$/i
 
 /** The instructions of a Dockerfile, each on one line, with the here-document that follows it. */
@@ -92,7 +95,9 @@ function copy(deployment: Deployment, build: Build, image: Image, words: readonl
   for (const source of sources.map((each) => posix.join(root, each).replace(/(?<=.)\/$/, '')).flatMap((each) => (/[*?]/.test(each) ? from.glob(each) : [each]))) {
     const isInto = (written.endsWith('/') || files.hasFolder(target)) && !from.hasFolder(source) && !/\.t(ar|gz)\b/.test(source)
     if (stage === undefined && from.has(source) === false && !from.hasFolder(source) && !isUnknown(source) && !source.includes(':/')) build.findings.add('missing-copy', [build.name], shownPath(source))
-    files.copy(from, source, isInto ? posix.join(target, posix.basename(source)) : target)
+    const path = isInto ? posix.join(target, posix.basename(source)) : target
+    if (source.includes(':/') && KNOWN_PROGRAM.test(path)) files.write(path, unknown('download'))
+    else files.copy(from, source, path)
   }
   for (const { file } of from.reads) if (file.origin !== undefined) deployment.used.add(file.origin)
 }
