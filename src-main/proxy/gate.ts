@@ -31,6 +31,10 @@ export class Gate implements Session {
     this.#setOpen(login.password === undefined)
   }
 
+  get forwardsAll(): boolean {
+    return this.#session.forwardsAll
+  }
+
   get isBlocked(): boolean {
     return this.#session.isBlocked
   }

@@ -41,7 +41,7 @@ export class SlotMap {
   version = 0
   /** Why no node gave the table at the last reading. A refusal, as of a password that has changed, goes before a node that is down. */
   failure: ConnectFailure | undefined
-  /** The node that gave the table sees the cluster as down. It may be cut off from the others, and then misses their failovers. */
+  /** No node gave the table, or the one that did sees the cluster as down. It may be cut off from the others, and then misses their failovers. */
   isDoubtful = false
   /** A primary has lost all its slots to a node that had none. */
   onFailover: ((from: NodeAddress, to: NodeAddress) => void) | undefined
@@ -94,6 +94,11 @@ export class SlotMap {
   /** Where commands without keys go. It stays the same primary for as long as it is one, so that publishers and subscribers meet there. */
   get home(): NodeAddress {
     return this.#home ?? this.node(this.#access.seed)
+  }
+
+  /** The failure of the last reading, if waiting won't end it. */
+  get refusal(): ConnectFailure | undefined {
+    return this.failure === undefined || isOutOfReach(this.failure) ? undefined : this.failure
   }
 
   /** All primaries and replicas in the table. */
@@ -179,7 +184,7 @@ export class SlotMap {
     for (let count = 0; count < Math.min(SEARCHED_NODES, others.length); count++) void this.#offerSource(others[this.#searchCount++ % others.length]!)
   }
 
-  /** Calls `listener` after each reading, with the nodes that have failed or left. @returns a function that removes the listener */
+  /** Calls `listener` after each reading, also a failed one, with the nodes that have failed or left. @returns a function that removes the listener */
   onRead(listener: (gone: readonly NodeAddress[]) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -229,6 +234,8 @@ export class SlotMap {
       this.#connection = undefined
     }
     this.failure = failures.find((failure) => !isOutOfReach(failure)) ?? failures[0]
+    this.isDoubtful = true
+    this.#tellListeners([])
   }
 
   async #readFrom(node: NodeAddress): Promise<void> {
@@ -269,6 +276,10 @@ export class SlotMap {
     else if (this.primaries.length !== primariesBefore.length || this.primaries.some((node, at) => node !== primariesBefore[at])) this.primariesVersion++
     if (this.#home === undefined || !this.primaries.includes(this.#home)) this.#home = this.primaries[0]
     this.#tellFailovers(primariesBefore)
+    this.#tellListeners(gone)
+  }
+
+  #tellListeners(gone: readonly NodeAddress[]): void {
     for (const listener of [...this.#listeners]) listener(gone)
   }
 

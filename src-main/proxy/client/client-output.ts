@@ -14,13 +14,28 @@ export interface Turn {
   reply: Bytes | undefined
 }
 
+/** The places of several replies in a row, whose requests are not kept. Each gets its turn only when its reply comes. */
+export class TurnSeries {
+  awaitedCount = 0
+  readonly turns = new Fifo<Turn>()
+
+  nextTurn(): Turn {
+    const turn = { request: undefined, requestBytes: 0, reply: undefined }
+    this.awaitedCount--
+    this.turns.push(turn)
+    return turn
+  }
+}
+
 /** Writes replies in the order of their requests. */
 export class ClientOutput {
   /** Of the requests whose replies are owed. */
   requestBytes = 0
   readonly #socket: Socket
   readonly #writer: DirectOutput
-  #turns = new Fifo<Turn>()
+  #turns = new Fifo<Turn | TurnSeries>()
+  /** If it is the last of them. */
+  #series: TurnSeries | undefined
   /** Replies that wait for earlier ones. */
   #replyBytes = 0
   #gathered: Bytes = ''
@@ -35,7 +50,7 @@ export class ClientOutput {
   }
 
   get owedRequests(): (readonly Bytes[])[] {
-    return [...this.#turns].map(({ request }) => request).filter((request) => request !== undefined)
+    return [...this.#turns].map((turn) => (turn instanceof TurnSeries ? undefined : turn.request)).filter((request) => request !== undefined)
   }
 
   /** Written, but not yet taken by the system. */
@@ -51,17 +66,24 @@ export class ClientOutput {
     const turn = { request, requestBytes: request === undefined ? 0 : sizeBytesOf(request), reply: undefined }
     this.requestBytes += turn.requestBytes
     this.#turns.push(turn)
+    this.#series = undefined
     return turn
+  }
+
+  /** Adds a place to the last series, or begins one. */
+  nextInSeries(): TurnSeries {
+    if (this.#series === undefined) this.#turns.push((this.#series = new TurnSeries()))
+    this.#series.awaitedCount++
+    return this.#series
   }
 
   answer(turn: Turn, reply: Bytes): void {
     turn.reply = reply
     this.#replyBytes += reply.length
-    while (this.#turns.first?.reply !== undefined) {
-      const { reply: next, requestBytes } = this.#turns.shift()!
-      this.requestBytes -= requestBytes
-      this.#replyBytes -= next!.length
-      this.gather(next!)
+    for (let next = this.#takeAnswered(); next !== undefined; next = this.#takeAnswered()) {
+      this.requestBytes -= next.requestBytes
+      this.#replyBytes -= next.reply!.length
+      this.gather(next.reply!)
     }
   }
 
@@ -80,6 +102,20 @@ export class ClientOutput {
   /** Forgets the replies that are still owed. */
   clear(): void {
     this.#turns = new Fifo()
+    this.#series = undefined
     this.requestBytes = this.#replyBytes = 0
+  }
+
+  #takeAnswered(): Turn | undefined {
+    const { first } = this.#turns
+    const turn = first instanceof TurnSeries ? first.turns.first : first
+    if (turn?.reply === undefined) return undefined
+    if (first instanceof TurnSeries) {
+      first.turns.shift()
+      if (first.turns.size + first.awaitedCount > 0) return turn
+      if (first === this.#series) this.#series = undefined
+    }
+    this.#turns.shift()
+    return turn
   }
 }

@@ -8,7 +8,7 @@ import { errorReply, isError, isNoAuth } from '../replies.ts'
 import { ArrivalClock } from './arrival-clock.ts'
 import { ClientInput } from './client-input.ts'
 import { ClientLinks } from './client-links.ts'
-import { ClientOutput, type Turn } from './client-output.ts'
+import { ClientOutput, type Turn, type TurnSeries } from './client-output.ts'
 import type { ClosingClient, ClosingClients, Ticket } from './closing-clients.ts'
 import type { MemoryBudget, MemoryUser } from './memory-budget.ts'
 import { Presence } from './presence.ts'
@@ -50,8 +50,6 @@ export class ClientPort implements MemoryUser, ClosingClient {
   readonly presence: Presence
   /** A node has shown that this client needs no further login. */
   hasLogin = false
-  /** When it last got a reply for which it had waited so long that it may have given up on the commands behind it. */
-  lateReplyAtMs = 0
   readonly #parts: PortParts
   readonly #reader: DirectInput
   readonly #input = new ClientInput()
@@ -97,6 +95,11 @@ export class ClientPort implements MemoryUser, ClosingClient {
     return this.#output.owedCount === 0
   }
 
+  /** Whether as many requests are kept for their replies as may be. */
+  get isFull(): boolean {
+    return this.#output.owedCount >= MOST_OPEN_REQUESTS || this.#output.requestBytes >= MOST_OPEN_BYTES
+  }
+
   /** Whether requests wait that the session has not taken. */
   get hasBacklog(): boolean {
     return this.#input.waiting !== undefined
@@ -137,10 +140,14 @@ export class ClientPort implements MemoryUser, ClosingClient {
     return this.#output.nextTurn(this.#isOffering ? this.#input.waiting : undefined)
   }
 
+  /** For the request that is being offered, which is not kept. */
+  nextInSeries(): TurnSeries {
+    return this.#output.nextInSeries()
+  }
+
   answer(turn: Turn, reply: Bytes): void {
     if (this.isClosed) return
     this.#isStalled = false
-    if (this.presence.mayHaveGivenUp) this.lateReplyAtMs = performance.now()
     this.#wasRefused = isError(reply) && (!this.hasLogin || /^-(NOAUTH|NOPERM|WRONGPASS)/.test(reply))
     if (this.#wasRefused) this.#parts.closing.release(this)
     this.#output.answer(turn, reply)
@@ -252,10 +259,13 @@ export class ClientPort implements MemoryUser, ClosingClient {
   readonly #work = (): void => {
     this.#isDue = false
     if (this.isClosed) return
+    const wasReadingSlowly = this.#isReadingSlowly
     this.#isOffering = true
     this.#offerRequests()
     this.#isOffering = false
     this.#output.flush()
+    // No further reply will come that would have the requests offered again.
+    if (!wasReadingSlowly && this.#isReadingSlowly) this.wake()
     if (this.isClosed) return
     if (this.#state === 'ending' || this.presence.hasSentAll) this.#closeIfDone()
     this.#controlFlow()
@@ -305,7 +315,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
   #offerRequests(): void {
     while (this.#state === 'open') {
       const args = this.#nextRequest()
-      if (args === undefined || this.#output.owedCount >= MOST_OPEN_REQUESTS || this.#output.requestBytes >= MOST_OPEN_BYTES) return
+      if (args === undefined || (this.isFull && !(this.#session!.forwardsAll && this.#isReadingSlowly))) return
       // Sending it would copy it again.
       if (this.#input.heldBytes > MOST_OPEN_BYTES && !this.#fitsBudget()) return
       const name = asciiLower(args[0]!)

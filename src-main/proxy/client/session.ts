@@ -8,6 +8,8 @@ export interface Session {
    * @returns false if the request has to wait. It is offered again after the next reply.
    */
   take(name: string, args: readonly Bytes[]): boolean
+  /** It goes on taking requests while its client doesn't read, as a server does. One that waited could undo a later write. */
+  readonly forwardsAll: boolean
   /** Whether it waits for something that may never come. */
   readonly isBlocked: boolean
   /** The link whose reply is next, while many later replies wait for it. The others are not read meanwhile. */

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { ConnectFailure } from '../../explorer/connect-failure.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { Turn } from '../client/client-output.ts'
+import type { Turn, TurnSeries } from '../client/client-output.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import type { Session } from '../client/session.ts'
 import { type CommandFacts, factsOf, isScript } from '../command-facts.ts'
@@ -17,6 +17,10 @@ import { asksForAddresses, rewrittenRedirect, rewrittenTable } from './rewritten
 const STREAMING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'unsubscribe', 'punsubscribe', 'sunsubscribe', 'monitor'])
 /** They would end the proxy's reading of replies: a snapshot is not RESP. */
 const REPLICATING: ReadonlySet<string> = new Set(['sync', 'psync'])
+/** The session needs to know which reply is theirs. */
+const ABOUT_CONNECTION: ReadonlySet<string> = new Set(['hello', 'reset', 'cluster'])
+/** What a link keeps for a command that is not traced. */
+const WAITER_BYTES = 8
 const MOST_UNSENT_BYTES = 1024 ** 2
 const EXECABORT = errorReply('EXECABORT Transaction discarded because of previous errors.')
 
@@ -52,8 +56,8 @@ class Sent implements Attempt, Waiter {
 /** One connection of a client that knows clusters, with one link to one node. Passes everything on, rewrites addresses, and records each hop. */
 export class RecordingSession implements Session {
   readonly awaitedLink = undefined
+  readonly forwardsAll = true
   /** The node keeps a transaction's commands. */
-  readonly heldBytes = 0
   readonly queued = []
   readonly #parts: ProxyParts
   readonly #port: ClientPort
@@ -64,6 +68,8 @@ export class RecordingSession implements Session {
   #link: NodeLink | undefined
   #protocol: Protocol = 2
   #blockedCount = 0
+  #untracedCount = 0
+  #untraced: (Waiter & { readonly series: TurnSeries }) | undefined
   #isAsking = false
   #isQuitting = false
   #transaction: 'none' | 'open' | 'spoilt' = 'none'
@@ -83,9 +89,13 @@ export class RecordingSession implements Session {
     return this.#blockedCount > 0 || this.#streamedTables !== undefined
   }
 
+  get heldBytes(): number {
+    return this.#untracedCount === 0 ? 0 : this.#untracedCount * WAITER_BYTES + this.#link!.unsentBytes
+  }
+
   take(name: string, args: readonly Bytes[]): boolean {
     const link = this.#link
-    if (link === undefined) return false
+    if (link === undefined || (this.#port.isFull && link.unsentBytes > MOST_UNSENT_BYTES)) return false
     const refusal = this.#refusalOf(name, args)
     // Only the node can put the error between the replies of a stream. It repeats the name of an unknown command.
     if (refusal !== undefined) return this.#streamedTables === undefined ? this.#refuse(refusal) : this.#stream('', [messageOf(refusal)], link)
@@ -95,7 +105,8 @@ export class RecordingSession implements Session {
     if (this.#streamedTables !== undefined || beginsStream(name, args)) return this.#stream(name, args, link)
     const command = factsOf(name, args, this.#parts.map.commands)
     if (command.mayBlock) this.#blockedCount++
-    link.send(args, new Sent(this, { command, visitor: this.#visitor, node: link.address, asking: this.#isAsking, sentAtMs: performance.now() }, this.#port.nextTurn()))
+    if (this.#port.isFull && !command.mayBlock && !ABOUT_CONNECTION.has(name)) this.#sendUntraced(command, link)
+    else link.send(args, new Sent(this, { command, visitor: this.#visitor, node: link.address, asking: this.#isAsking, sentAtMs: performance.now() }, this.#port.nextTurn()))
     this.#noteSent(name)
     return true
   }
@@ -179,6 +190,22 @@ export class RecordingSession implements Session {
     this.#transaction = 'none'
     link.send(['DISCARD'], { onReply: () => this.#port.answer(turn, EXECABORT), onLost: () => this.#port.close() })
     return true
+  }
+
+  /** All such commands in a row share one waiter, so a pipeline of any length costs next to nothing. */
+  #sendUntraced(command: CommandFacts, link: NodeLink): void {
+    const series = this.#port.nextInSeries()
+    // A lost link closes the client's connection.
+    if (this.#untraced?.series !== series) this.#untraced = { series, onReply: (reply) => this.#answerUntraced(series.nextTurn(), reply), onLost: () => undefined }
+    this.#untracedCount++
+    this.#parts.recorder.countCommand(command, this.#visitor.library)
+    link.send(command.args, this.#untraced)
+  }
+
+  #answerUntraced(turn: Turn, reply: Bytes): void {
+    this.#untracedCount--
+    if (isError(reply)) this.#answerError(turn, reply, true)
+    else this.#port.answer(turn, reply)
   }
 
   #stream(name: string, args: readonly Bytes[], link: NodeLink): boolean {

@@ -107,7 +107,7 @@ export class Recorder {
   hop(attempt: Attempt, outcome: Bytes | ConnectFailure, nowMs: number): void {
     const { command, visitor } = attempt
     const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
-    if (earlier === undefined) this.#countCommand(command, visitor.library)
+    if (earlier === undefined) this.countCommand(command, visitor.library)
     if (typeof outcome !== 'string' || visitor.hasGivenUp) this.outages.noteSilence(attempt.node, command.mayBlock ? nowMs : attempt.sentAtMs, nowMs)
     if (typeof outcome === 'string') this.outages.noteReply(attempt.node, nowMs)
     const isPlain = typeof outcome === 'string' && !isError(outcome)
@@ -158,7 +158,7 @@ export class Recorder {
     return this.#libraries.get(name)!
   }
 
-  #countCommand({ slot, keys }: CommandFacts, library: LibraryTally): void {
+  countCommand({ slot, keys }: CommandFacts, library: LibraryTally): void {
     library.counts.commands++
     if (typeof slot !== 'number') return
     const count = ++this.#slotCounts[slot]!

@@ -1,11 +1,12 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { type CommandFacts, isScript } from '../command-facts.ts'
+import type { CommandFacts } from '../command-facts.ts'
 
 /**
- * What a command does to its keys. `replace`: it sets or removes the value, whatever that was. `element`: it does so with some fields or members.
- * `add`: it adds to the value, takes from it, or depends on it, so that among such commands any order keeps what each has done.
+ * What a command does to its keys. `replace`: it sets or removes the value, whatever that was, as any script may. `element`: it does so with some fields or members.
+ * `add`: it adds to the value or depends on it, so that among such commands any order keeps what each has done. `pop`: it only
+ * takes from it, which no other command can undo.
  */
-export type ChangeKind = 'replace' | 'expire' | 'element' | 'add'
+export type ChangeKind = 'replace' | 'expire' | 'element' | 'add' | 'pop'
 
 export interface Change {
   readonly kind: ChangeKind
@@ -14,7 +15,8 @@ export interface Change {
   readonly elements: readonly Bytes[]
 }
 
-const ADDING = /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|xadd|pfadd|append|h?setnx|b?([lrsz]m?pop(min|max|lpush)?|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
+const ADDING = /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|xadd|pfadd|append|h?setnx|b?(rpoplpush|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
+const POPPING = /^b?[lrsz]m?pop(min|max)?$/
 const EXPIRING = /^p?expire(at)?$/
 const ZADD_OPTION = /^([nx]x|[gl]t|ch|incr)$/i
 /** All function libraries count as one key. */
@@ -25,7 +27,7 @@ export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
   if (name === 'function' && /^(load|delete|flush)$/i.test(args[1] ?? '')) return FUNCTIONS
   const elements = elementsOf(name, args)
   if (elements !== undefined) return { kind: 'element', keys, elements }
-  const kind = ADDING.test(name) || isScript(name) ? 'add' : EXPIRING.test(name) && !hasPassed(name, Number(args[2])) ? 'expire' : 'replace'
+  const kind = POPPING.test(name) ? 'pop' : ADDING.test(name) ? 'add' : EXPIRING.test(name) && !hasPassed(name, Number(args[2])) ? 'expire' : 'replace'
   // Where only the server can tell the keys, as of ZUNIONSTORE before Redis 7, any argument may be one.
   return { kind, keys: name === 'sort' ? keys.slice(1) : hasKeys && keys.length === 0 ? args.slice(1) : keys, elements: NONE }
 }

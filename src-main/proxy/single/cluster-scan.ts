@@ -2,7 +2,7 @@ import type { Bytes } from '../../engine/bytes.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, bulkReply, bytesOf, isError } from '../replies.ts'
-import { type Courier, PRIMARIES_UNKNOWN } from './courier.ts'
+import { type Courier, PRIMARIES_UNKNOWN, tableRefused } from './courier.ts'
 import type { LongCursors } from './long-cursors.ts'
 
 /* A cursor is a node's own cursor, then a mark of the list of primaries, then the node's place in that list. */
@@ -21,7 +21,10 @@ export async function scanCluster(command: CommandFacts, courier: Courier): Prom
   const startedAtMs = performance.now()
   if (cursor === 0n) await map.refresh(0)
   for (;;) {
-    while (map.isDoubtful) if (!(await courier.mayRetry(startedAtMs))) return PRIMARIES_UNKNOWN
+    while (map.isDoubtful) {
+      if (map.refusal !== undefined) return tableRefused(map.refusal)
+      if (!(await courier.mayRetry(startedAtMs))) return PRIMARIES_UNKNOWN
+    }
     const { primaries } = map
     const mark = BigInt(map.primariesVersion) % MARKS
     const isValid = (cursor / PLACES) % MARKS === mark && cursor % PLACES < primaries.length

@@ -109,7 +109,11 @@ export class Courier implements Sender {
     // Nodes don't redirect commands without keys, so nothing else would tell of a new primary.
     await map.refresh(0)
     for (;;) {
-      const { primaries, isDoubtful } = map
+      // A node that lacks a script gets it when it is needed.
+      const needsAll = command.name !== 'script' || /^flush$/i.test(command.args[1] ?? '')
+      if (needsAll && map.refusal !== undefined) return tableRefused(map.refusal, replies.size > 0)
+      const { primaries } = map
+      const isDoubtful = needsAll && map.isDoubtful
       const errands = await Promise.all(primaries.filter((node) => !replies.has(node)).map((node) => this.errand(command, node).attempt()))
       for (const { node, reply } of errands) if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
       const late = errands.filter(({ node }) => !replies.has(node))
@@ -247,6 +251,10 @@ export class Courier implements Sender {
       if (nodes.length === 0) nodes = [...this.parts.map.primaries]
     }
   }
+}
+
+export function tableRefused({ message }: ConnectFailure, hasRunInPart = false): Bytes {
+  return failureReply(new Error(`The proxy can't read the slot table, so it may not know all primaries.${hasRunInPart ? ' Some have run this command.' : ''} ${message}`))
 }
 
 function firstErrorOf({ name }: CommandFacts, replies: readonly Bytes[]): Bytes {

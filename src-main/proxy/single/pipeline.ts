@@ -103,8 +103,9 @@ export class Pipeline {
       if ((this.#awaited = later.findLast(({ outcome }) => outcome === undefined)) !== undefined) return
       // Sent again now, it would undo a write that comes after it.
       const isOvertaken = later.some(({ outcome }) => typeof outcome === 'string' && !isError(outcome))
-      if (reply === undefined && !isOvertaken) return this.#retry(errand)
-      this.#land(reply ?? OVERTAKEN)
+      const mayBeOvertaken = later.some(({ outcome, command }) => typeof outcome === 'object' && outcome.wasSent && !command.isRead)
+      if (reply === undefined && !isOvertaken && !mayBeOvertaken) return this.#retry(errand)
+      this.#land(reply ?? (isOvertaken ? OVERTAKEN : errand.lastReply()))
     }
   }
 

@@ -31,6 +31,7 @@ const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe
 
 /** One connection of a client that takes the cluster for a single server. */
 export class SingleSession implements Session {
+  readonly forwardsAll = false
   isBlocked = false
   readonly #port: ClientPort
   readonly #courier: Courier

@@ -66,7 +66,7 @@ export class Subscriptions {
           held.set(name, new Set())
           this.#nameBytes += sizeBytesOf([name])
         }
-        const refusal = await this.#placePatiently(kind, name)
+        const refusal = (await this.#checkRight(kind, name)) ?? (await this.#placePatiently(kind, name))
         if (refusal !== undefined) return this.#takeBack(kind, added).then(() => refusal)
         confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
       }
@@ -126,7 +126,17 @@ export class Subscriptions {
   /** A server closes the connection of a subscriber who has lost the right. */
   async #placeAgain(kind: Kind, name: Bytes): Promise<void> {
     const failure = await this.#place(kind, name)
-    if (typeof failure === 'string' && !PASSING.test(failure) && !this.#port.isClosed) this.#port.closeAsNodeDid(`a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`)
+    if (failure === undefined || this.#port.isClosed) return
+    if (typeof failure === 'string' && !PASSING.test(failure)) this.#port.closeAsNodeDid(`a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`)
+    else if (this.#courier.parts.map.refusal !== undefined) this.#port.closeAsNodeDid('its subscription has lost its node, and the proxy can’t read the slot table')
+  }
+
+  /** For a name that it has already, no node would see the command. @returns the error of a user who may no longer subscribe */
+  async #checkRight(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
+    const [link] = this.#held[kind].get(name) ?? []
+    // A link that is lost is replaced next.
+    const reply = await link?.ask([`${kind}subscribe`, name]).catch(() => undefined)
+    return reply?.startsWith('-NOPERM') === true ? reply : undefined
   }
 
   async #placePatiently(kind: Kind, name: Bytes): Promise<Bytes | undefined> {

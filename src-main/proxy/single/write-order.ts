@@ -17,13 +17,14 @@ const MOST_LISTED_KEYS = 16
 const WHOLE_NODE = -1
 
 /** The kinds under which `LaterWrites` keeps a change of a key, and one of a single field or member. */
-const KINDS = { replace: 0, expire: 1, element: 2, add: 3, oneElement: 4 } as const
+const KINDS = { replace: 0, expire: 1, element: 2, add: 3, oneElement: 4, pop: 5 } as const
 /** The later changes of its key after which a command must not run. */
 const CONFLICTS: Readonly<Record<ChangeKind, readonly ChangeKind[]>> = {
   replace: ['replace', 'expire', 'element', 'add'],
   expire: ['replace', 'expire', 'element', 'add'],
   element: ['replace', 'add'],
   add: ['replace', 'element'],
+  pop: ['replace', 'element'],
 }
 
 /** A key, or a slot. */
@@ -100,12 +101,12 @@ export class WriteOrder {
 
   /** Whether it would overwrite a later write, or change a value that one has set. */
   #isOvertaken(write: Write): boolean {
-    const { changes, isFlush, mayReplaceAll } = write
+    const { changes, isFlush } = write
     const limitMs = concurrentUntilMs(write)
     if (isFlush) return this.#later.anyAtMs > limitMs
     const isLater = (kind: keyof typeof KINDS, key: Bytes): boolean => this.#later.lastArrivalMs(KINDS[kind], key) > limitMs
     return changes.some(({ kind, keys, elements }) => (
-      keys.some((key) => CONFLICTS[mayReplaceAll ? 'replace' : kind].some((other) => isLater(other, key))) || elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`))
+      keys.some((key) => CONFLICTS[kind].some((other) => isLater(other, key))) || elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`))
     ))
   }
 }
@@ -127,8 +128,9 @@ function concurrentUntilMs({ arrivedAtMs, writer }: Write): number {
 }
 
 /** FLUSHALL goes to each primary by itself, and of some commands only a node knows the slot. */
-function mayMeet(one: Write, other: Write): boolean {
-  return (slotOf(one) !== WHOLE_NODE && slotOf(other) !== WHOLE_NODE) || one.node === other.node
+function mayMeet(listed: Write, write: Write): boolean {
+  if (listed.keys.length > MOST_LISTED_KEYS && !write.isFlush && !write.keys.some((key) => listed.hasKey(key))) return false
+  return (slotOf(listed) !== WHOLE_NODE && slotOf(write) !== WHOLE_NODE) || listed.node === write.node
 }
 
 /** @param others of one client */
@@ -140,6 +142,7 @@ function firstBefore(write: Write, others: readonly Write[]): Write | undefined 
 /** @param others of one client */
 function sentAfter(write: Write, others: readonly Write[]): Write | undefined {
   if (!isAfter(others.at(-1)!, write)) return undefined
-  const onlyAdds = ({ changes }: Write): boolean => changes.every(({ kind }) => kind === 'add')
-  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && (write.mayReplaceAll || !onlyAdds(write) || !onlyAdds(other)))
+  const mayUndo = (other: Write): boolean => write.isFlush || other.isFlush || write.changes.some(({ kind }) => other.changes.some((later) => (
+    CONFLICTS[kind].includes(later.kind) || (kind === 'element' && later.kind === 'element'))))
+  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && mayUndo(other))
 }

@@ -1,13 +1,13 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { ClientPort } from '../client/client-port.ts'
-import { type CommandFacts, isScript } from '../command-facts.ts'
+import type { CommandFacts } from '../command-facts.ts'
 import type { NodeLink } from '../node-link.ts'
 import { type Change, changeOf } from './change.ts'
 
 const MOST_SILENCE_MS = 30_000
 
-export type Writer = Pick<ClientPort, 'lateReplyAtMs' | 'presence'>
+export type Writer = Pick<ClientPort, 'presence'>
 
 /** A command or transaction that changes keys. */
 export class Write {
@@ -24,7 +24,7 @@ export class Write {
   /** The link that it was sent on, until its outcome is there. */
   sentOn: NodeLink | undefined
   isListed = false
-  readonly #hasScript: boolean
+  #keySet: ReadonlySet<Bytes> | undefined
   #sentAtMs = 0
   #change: PromiseWithResolvers<void> | undefined
 
@@ -35,7 +35,6 @@ export class Write {
     this.keys = this.changes.length === 1 ? this.changes[0]!.keys : this.changes.flatMap(({ keys }) => keys)
     this.isFlush = commands.some(({ name }) => name === 'flushall' || name === 'flushdb')
     this.slot = commands.find(({ slot }) => slot !== undefined)?.slot
-    this.#hasScript = commands.some(({ name, isRead }) => isScript(name) && !isRead)
   }
 
   /** @returns undefined if the commands change no key */
@@ -54,9 +53,8 @@ export class Write {
     return this.sentOn !== undefined && (this.sentOn.isPaused || performance.now() - this.#sentAtMs > MOST_SILENCE_MS)
   }
 
-  /** Nobody knows what a script does. It counts as adding, as those of queues do, unless its client may have given up on it. */
-  get mayReplaceAll(): boolean {
-    return this.#hasScript && this.writer.lateReplyAtMs > this.arrivedAtMs
+  hasKey(key: Bytes): boolean {
+    return (this.#keySet ??= new Set(this.keys)).has(key)
   }
 
   noteSent(link: NodeLink): void {

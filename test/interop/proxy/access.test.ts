@@ -115,6 +115,7 @@ describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissi
 
   it.each([
     [['--bind', '0.0.0.0', '--lend-login'], 1, 'anybody could reach the cluster'],
+    [['--bind', '0.0.0.0', '--listen-pass', ''], 1, 'anybody could reach the cluster'],
     [['--listen-cert', 'x'], 2, 'needs both'],
     [['--connection', 'x'], 2, 'not by both'],
     [['--pass', 'wrong'], 1, 'did not accept the user name or password'],

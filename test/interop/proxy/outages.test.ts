@@ -117,8 +117,13 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     await setUser('on', '>old', '+@all')
     const proxy = await proxyFor('single', ['--user', 'proxy', cluster.address(2)], { REDISCLI_AUTH: 'old' })
     await setUser('resetpass', '>new')
+    const subscriber = clientAt(proxy.port)
+    await subscriber.ask('SSUBSCRIBE a')
     await cluster.nodes[2]!.crash()
     expect(await clientAt(proxy.port).ask('SET a 1')).toBe('+OK')
+    const refused = expect.stringContaining("can't read the slot table")
+    expect(await clientAt(proxy.port).say('FLUSHALL', 'DBSIZE', 'SCAN 0', 'GET a')).toEqual([refused, refused, refused, '$1\r\n1'])
+    await until('the subscriber is disconnected', () => subscriber.isClosed)
     expect((await proxy.stop()).tableFailure).toContain('did not accept the user name or password')
   })
 

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { isKindMissing } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
-import { clientAt, proxyFor } from './proxy-lab.ts'
+import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
 import { CLOSED, LATE } from './raw-client.ts'
 
 /* A client that gives up on a command need not close. The keys a, b and c are on the third, the first and the second primary. */
@@ -253,6 +253,32 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
       for (const reply of await loader.say(...Array.from({ length: 50_000 }, (_, at) => `SET {a}:session:0123456789abcdef:${batch}:${at} v`))) replies.add(reply)
     }
     expect(replies).toEqual(new Set(['+OK']))
+  })
+
+  it.each(MODES)('%s: lets nothing of a client that reads late undo a later write', async (mode) => {
+    const { nodes } = await start(0)
+    const port = portFor(await proxyFor(mode, [`127.0.0.1:${nodes[0]!.port}`]), nodes[2]!)
+    const [late, writer] = [clientAt(port), clientAt(port)]
+    await late.ask(['SET', '{a}large', 'x'.repeat(10_000)])
+    late.socket.pause()
+    const lines = [...Array.from({ length: 4000 }, () => 'GET {a}large'), 'GET b', 'HELLO 2', 'ECHO last', setByScript('a', 'old')]
+    late.write(...lines)
+    await delay(1500)
+    expect(await writer.ask(setByScript('a', 'new'))).toBe('+OK')
+    late.socket.resume()
+    const [other, hello, echo] = (await late.read(lines.length)).slice(-4)
+    expect([other, hello, echo]).toEqual([mode === 'single' ? '$-1' : expect.stringMatching(/^-MOVED/), expect.stringContaining('version'), '$4\r\nlast'])
+    expect([await writer.ask('GET a'), await late.ask('PING')]).toEqual(['$3\r\nnew', '+PONG'])
+  })
+
+  it('holds no write back for one with many other keys of its slot', async () => {
+    const { nodes, connect } = await start(0)
+    const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
+    await Promise.all([nodes[0]!.call('mset', '{b}0', 'v', '{b}other', 'v'), nodes[1]!.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
+    await nodes[0]!.call('cluster', 'setslot', 3300, 'migrating', ids[1]!)
+    connect().write(['DEL', ...Array.from({ length: 21 }, (_, at) => `{b}${at}`)])
+    await delay(300)
+    expect(await connect().ask('SET {b}other new', 15_000)).toBe('+OK')
   })
 
   it('holds no write back for a client that does not read its replies', async () => {
