@@ -1,5 +1,5 @@
 import { ClusterClient } from '../explorer/cluster-client.ts'
-import type { Credentials } from '../explorer/credentials.ts'
+import { type Credentials, givenCredentials } from '../explorer/credentials.ts'
 import type { CommandTrace } from '../explorer/hop-trace.ts'
 import { storyOf } from '../explorer/hop-story.ts'
 import { NetworkPath } from '../explorer/connect/network-path.ts'
@@ -27,7 +27,7 @@ export async function openLink(options: CliOptions, screen: Screen): Promise<Ter
 
 /** The sentinels' own login; undefined if they get that of the servers. */
 export function sentinelLogin({ sentinelUsername: username, sentinelPassword: password }: CliOptions): Credentials | undefined {
-  return (username ?? password) === undefined ? undefined : { username, password: password ?? '' }
+  return givenCredentials(username, password)
 }
 
 /** With --trace every hop is printed to standard error, so that standard output holds only replies. */
@@ -44,7 +44,7 @@ function nodeOrClusterLink(options: CliOptions, screen: Screen): TerminalLink {
 export function linkAccess(options: CliOptions): TribAccess {
   return {
     path: options.path,
-    credentials: options.password === undefined ? undefined : { username: options.username, password: options.password },
+    credentials: givenCredentials(options.username, options.password),
     tls: options.tls ? readTlsSettings({ ...options.tlsFiles, servername: options.servername, insecure: options.insecure }) : undefined
   }
 }

@@ -24,9 +24,9 @@ export async function runOnce({ conversation, runner, options, io }: CliParts): 
   if (several !== undefined) {
     if (options.repeat !== 1) throw new BadArgument(`Option -r does not go with ${options.command[0]}.`, 'stderr')
     await runner.run(several)
-    return several.kind === 'several' && !conversation.hasLostTheWay ? 0 : 1
+    return several.kind === 'several' ? 0 : 1
   }
-  return (await conversation.issue(args, options.repeat, options.intervalMs)) && !conversation.hasLostTheWay ? 0 : 1
+  return (await conversation.issue(args, options.repeat, options.intervalMs)) ? 0 : 1
 }
 
 /** The command with what -x, -X and --quoted-input make of it. @throws BadArgument */

@@ -89,7 +89,7 @@ export const CONNECTION_OPTIONS: readonly OptionRow<CliOptions>[] = [
   ['-4', 'Try the IPv4 addresses of a hostname first.', (o) => { o.addressOrder = 'ipv4first' }],
   ['-6', 'Try its IPv6 addresses first.', (o) => { o.addressOrder = 'ipv6first' }],
   ['-a, --pass <password>', 'Password. The environment variable REDISCLI_AUTH or VALKEYCLI_AUTH is safer.', (o, value) => { o.password = value }],
-  ['--user <username>', 'ACL user. Needs a password.', (o, value) => { o.username = value }],
+  ['--user <username>', 'ACL user. Without a password it logs in with an empty one.', (o, value) => { o.username = value }],
   ['--askpass', 'Ask for the password without showing it.', (o) => { o.askPassword = true }],
   ['--no-auth-warning', 'Do not warn about a password on the command line.', (o) => { o.warnAboutPassword = false }],
   ['-n <db>', 'Database number.', setDb],

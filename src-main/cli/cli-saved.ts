@@ -32,7 +32,6 @@ export async function useSavedConnection(name: string, options: CliOptions, io: 
   options.sentinel ??= profile.sentinelGroup
   options.sentinelUsername ??= profile.sentinelUsername
   options.cluster = options.sentinel === undefined
-  if (options.username !== undefined) options.password ??= ''
   if (!options.given.includes('-n')) options.db = db
   try {
     options.path = pathOfProfile({ ...profile, trustsAnnounced: trustsAnnounced || options.allowsForeignHosts }, { sshPassword })

@@ -70,8 +70,9 @@ async function run(options: CliOptions, io: CliIo): Promise<number> {
   }
   const parts = { options, io, link, screen, conversation, runner: new LineRunner({ conversation, link, screen, reader: {}, trib }) }
   try {
-    if (options.tool !== undefined) return await (await import('./cli-tool.ts')).runShellTool(options.tool, parts)
-    return readsLines ? await (await import('./cli-piped.ts')).runPiped(parts) : await runOnce(parts)
+    if (readsLines) return await (await import('./cli-piped.ts')).runPiped(parts)
+    const code = options.tool === undefined ? await runOnce(parts) : await (await import('./cli-tool.ts')).runShellTool(options.tool, parts)
+    return code || Number(conversation.hasLostTheWay)
   } finally {
     link.close()
   }

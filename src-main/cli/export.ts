@@ -69,7 +69,7 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
       io.stdout.write(`Wrote to ${options.out}:\n${files.map(({ path }) => `  ${path}\n`).join('')}README.md says how to start it.\n`)
     } catch (error) {
       if (error instanceof DeployRefusal || error instanceof UsageError) io.stderr.write(`${error.message}\n`)
-      else tellFailure(error, options, io)
+      else tellFailure(error, io)
       exitCode = 1
     }
   })

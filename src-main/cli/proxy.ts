@@ -60,7 +60,7 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
     .option('--listen-key <file>', 'its private key, PEM')
     .option('--listen-cacert <file>', 'ask applications for a certificate that this CA has signed')
   withClusterOptions(program).action(async (seed: NodeAddress | undefined, options: Options) => {
-    exitCode = await serve(program, seed, options, io).catch((error: unknown) => (error instanceof ProxyRefusal ? refuse(error, io) : tellFailure(error, options, io)))
+    exitCode = await serve(program, seed, options, io).catch((error: unknown) => (error instanceof ProxyRefusal ? refuse(error, io) : tellFailure(error, io)))
   })
   return runProgram(program, argv, () => exitCode)
 }

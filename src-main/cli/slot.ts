@@ -68,7 +68,7 @@ async function answerKeys(keys: readonly string[], options: SlotOptions, io: Cli
     io.stdout.write(`${lines.join('\n')}\n`)
     return 0
   } catch (error) {
-    return tellFailure(error, options, io)
+    return tellFailure(error, io)
   }
 }
 

@@ -4,10 +4,9 @@ import { bareHost } from '../explorer/connect/typed-address.ts'
 import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
 import type { NodeAddress } from '../explorer/hop-trace.ts'
 import { quietProgram } from './arguments.ts'
-import { passwordOfEnvironment } from '../explorer/credentials.ts'
+import { givenCredentials, passwordOfEnvironment } from '../explorer/credentials.ts'
 import type { CliIo } from './io.ts'
 import { readTlsSettings, UnreadableFile } from '../explorer/connect/tls-files.ts'
-import { unusedUserAdvice } from '../trib/command-line/arguments.ts'
 import { wholeNumber } from './whole-number.ts'
 
 /** The options that name a node and log in to it, spelled as in redis-cli. */
@@ -55,11 +54,9 @@ export function targetTls({ tls, cacert, cert, key, sni, insecure }: TargetOptio
 }
 
 /** Prints why a node cannot be used to standard error. @returns the exit code. @throws `error` itself if it is anything else */
-export function tellFailure(error: unknown, options: TargetOptions, io: CliIo): number {
+export function tellFailure(error: unknown, io: CliIo): number {
   if (!(error instanceof ConnectFailure) && !(error instanceof UnreadableFile)) throw error
   io.stderr.write(`${error.message}\n`)
-  const isUserUnused = options.user !== undefined && targetCredentials(options, io) === undefined
-  if (isUserUnused && error instanceof ConnectFailure && error.reason === 'no-auth') io.stderr.write(`${unusedUserAdvice(options.user)}\n`)
   return 1
 }
 
@@ -70,6 +67,5 @@ export function namedTarget({ host, port }: TargetOptions): NodeAddress | undefi
 }
 
 export function targetCredentials({ user, pass }: TargetOptions, io: CliIo): Credentials | undefined {
-  const password = pass ?? (passwordOfEnvironment(io.env) || undefined)
-  return password === undefined ? undefined : { username: user, password }
+  return givenCredentials(user, pass ?? (passwordOfEnvironment(io.env) || undefined))
 }

@@ -43,7 +43,7 @@ async function traceAll(command: readonly string[], options: TraceOptions, io: C
   try {
     return await traceOver(pathOf(options), command, options, io)
   } catch (error) {
-    return tellFailure(error, options, io)
+    return tellFailure(error, io)
   }
 }
 

@@ -58,6 +58,8 @@ const PARAMETERS: readonly (readonly [RegExp, keyof UrlSettings])[] = [
 ]
 /** They tune a client, and have no say in where its commands go. */
 const TUNING = /timeout|^(pool|max|min|conn|retry|library|ssl|socket)|^(protocol|clientname|family|healthcheckinterval|decoderesponses|encoding|skipverify|verifypeer)$/i
+/** With any other value, a parameter such as `sslmode` or `ssl_ca_certs` is from someone who counts on TLS. */
+const ALLOWS_PLAIN = /^(disabled?|allow|prefer(red)?|none|false|off|no|0|)$/i
 
 export function isServerUrl(text: string): boolean {
   return new RegExp(`^${URL_START}`, 'i').test(text)
@@ -138,6 +140,7 @@ class UrlParts {
     else if (/^addr$/i.test(name)) this.hosts.push(decoded(value ?? ''))
     else if (TUNING.test(name)) this.unused.push(given)
     else throw new BadUrl('unknown', given)
+    if (/^ssl./i.test(name) && !ALLOWS_PLAIN.test(value ?? '')) this.set('tls', 'true')
   }
 
   /** Where the query has the servers' password, as with go-redis, the login before the `@` is the sentinels'. */

@@ -20,6 +20,11 @@ export interface TlsSettings {
   readonly rejectUnauthorized?: boolean | undefined
 }
 
+/** Undefined if there is nothing to log in with. A user always logs in, with an empty password if there is none: else `default` would do its work. */
+export function givenCredentials(username: string | undefined, password: string | undefined): Credentials | undefined {
+  return password === undefined && !username ? undefined : { username, password: password ?? '' }
+}
+
 /** The AUTH command for these credentials; undefined if there is no password. */
 export function authCommand(credentials: Credentials | undefined): Bytes[] | undefined {
   if (credentials?.password === undefined) return undefined

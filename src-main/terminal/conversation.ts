@@ -160,8 +160,8 @@ export class Conversation {
   }
 
   /** Notes that one of several nodes gave an error reply, or none. */
-  noteFailureBeside(kind: 'error' | 'unanswered'): void {
-    if (kind === 'unanswered' || this.options.failOnError === true) this.hasLostTheWay = true
+  noteFailureBeside(args: readonly Bytes[], kind: 'error' | 'unanswered'): void {
+    if (kind === 'unanswered' || this.options.failOnError === true || this.isGuarded(args)) this.hasLostTheWay = true
   }
 
   /** Prints why something is not done. A script ends with exit code 1 then. */

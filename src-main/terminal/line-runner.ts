@@ -140,7 +140,7 @@ export class LineRunner {
       if (!this.conversation.maySend(args)) return undefined
       const nodes = await listTargetNodes(link, target)
       if (!(await this.isConfirmed(args, nodes.length)) || signal.aborted) return undefined
-      return await broadcast(link, nodes, target, args, (kind) => this.conversation.noteFailureBeside(kind))
+      return await broadcast(link, nodes, target, args, (kind) => this.conversation.noteFailureBeside(args, kind))
     } catch (error) {
       if (error instanceof BroadcastRefusal) this.conversation.refuse(error.message)
       else if (error instanceof ConnectFailure) screen.problem(`${connectFailureLine(error)}\n`)

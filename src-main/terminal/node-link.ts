@@ -140,7 +140,9 @@ export class NodeLink implements TerminalLink {
   private async greet(db: number): Promise<OpenedLink> {
     const auth = authCommand(this.access.credentials)
     const authError = auth === undefined ? undefined : await this.refusalOf(auth)
-    if (authError !== undefined) return { db: 0, problems: [`AUTH failed: ${authError}`], ...(this.typedCredentials && { isLoginLost: true }) }
+    // A user whose password is missing, as from an unset variable, must not go on as `default`.
+    const lacksPassword = this.access.credentials?.username !== undefined && this.access.credentials.password === ''
+    if (authError !== undefined) return { db: 0, problems: [`AUTH failed: ${authError}`], ...((this.typedCredentials || lacksPassword) && { isLoginLost: true }) }
     const selectError = db === 0 ? undefined : await this.refusalOf(['SELECT', String(db)])
     if (selectError !== undefined) return { db: 0, problems: [`SELECT ${db} failed: ${selectError}`] }
     const helloError = (this.typedProtocol ?? this.options.protocol ?? 2) === 2 ? undefined : await this.refusalOf(['HELLO', '3'])

@@ -87,6 +87,14 @@ describe('a table to import', () => {
     expect(await read(`key,value,expiry\na,1,${Math.round(Date.now() / 1000)}\nb,2,31536000\n`)).toEqual([expect.stringMatching(/^2: its ttl looks like a Unix time/), '3 b=2'])
   })
 
+  it.each(['20270131', '2027-01-31', '202701311200', '1400000000', '2147483647'])('does not take %s under "expires" for seconds', async (cell) => {
+    expect(await read(`key,value,expires\na,1,${cell}\n`)).toEqual([expect.stringMatching(/^2: its (ttl|expiry) /)])
+  })
+
+  it.each(['ttl', 'expires (s)', 'expiry_seconds'])('takes seconds that look like a date under "%s"', async (name) => {
+    expect(await read(`key,value,${name}\na,1,20270131\n`)).toEqual(['2 a=1'])
+  })
+
   it('keeps its quotes, unless it has the columns of an export', async () => {
     expect(await read('key,type,value\na,string,"""C:\\temp"""\n\'tis\',string,\'tis\'\n')).toEqual(['2 a="C:\\temp"', "3 'tis'='tis'"])
     expect(await read('Node;Slot;Key;Type;TTL;Value\n;;"""=1""";string;;"""007"""\n')).toEqual(['2 =1=007'])

@@ -62,10 +62,9 @@ describe('a user without a password, where the default user is off', () => {
   })
   afterAll(() => node.stop())
 
-  it('is told how to log in, and can', async () => {
+  it('logs in', async () => {
     const args = ['call', `127.0.0.1:${node.port}`, 'PING', '--user', 'ops']
-    const refused = await capture(tribCommand, args)
-    expect(refused.stderr).toContain("User ops was not logged in, since no password was given. If it needs none, add --pass ''")
+    expect(await capture(tribCommand, args)).toMatchObject({ exitCode: 0 })
     expect(await capture(tribCommand, [...args, '--pass', ''])).toMatchObject({ exitCode: 0 })
   })
 })

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { ConnectFailure, type ConnectFailureReason } from '../connect-failure.ts'
-import type { Credentials, TlsSettings } from '../credentials.ts'
+import { type Credentials, givenCredentials, type TlsSettings } from '../credentials.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import { NetworkPath } from './network-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from './profile.ts'
@@ -23,8 +23,7 @@ export function pathOfProfile(profile: ConnectionProfile, secrets: ConnectionSec
 
 /** Undefined if there is nothing to log in with. A user name alone means an ACL user with `nopass`, for whom any password will do. */
 export function credentialsOf({ username }: Pick<ConnectionProfile, 'username'>, { password }: ConnectionSecrets): Credentials | undefined {
-  if (password === undefined && username === undefined) return undefined
-  return { username, password: password ?? '' }
+  return givenCredentials(username, password)
 }
 
 /** Undefined if sentinels have no login of their own. */

@@ -29,10 +29,12 @@ export interface Written extends Extent {
   readonly isNew: boolean
 }
 
-/** Only a key that is done has the two. */
+/** Only a key that is done has `written` and `losses`. */
 export interface WriteResult extends Result {
   readonly written?: Written
   readonly losses?: readonly Loss[]
+  /** The name at the target of a key that was skipped since it is there. */
+  readonly kept?: Bytes
 }
 
 /** A key that arrives in several pieces. */
@@ -204,6 +206,11 @@ function isGone({ piece, draft }: Write): boolean {
   return hasExpired(piece) || draft?.hasExpired === true
 }
 
+function keptResult({ piece }: Write, delivery: Delivery): WriteResult {
+  const result = undone(delivery, EXISTS)
+  return result.outcome === 'skipped' ? { ...result, kept: piece.key } : result
+}
+
 function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult {
   const { replies, at } = delivery
   const placed = replies.at(write.draft === undefined ? -1 : -2)
@@ -211,9 +218,9 @@ function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult
   const failure = placed?.type === 'error' ? delivery.failure : undefined
   // The draft got its expiry first, and may not have lived until it was renamed.
   if (failure === 'ERR no such key' || (write.isCopied === true && replyBytes(replies[1]) === '0')) return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
-  if (failure?.startsWith('BUSYKEY') === true) return undone({ ...delivery, failure: undefined }, EXISTS)
+  if (failure?.startsWith('BUSYKEY') === true) return keptResult(write, { ...delivery, failure: undefined })
   if (failure !== undefined) return undone({ ...delivery, failure: explained(failure) })
-  if (!['OK', '1'].includes(replyBytes(placed) ?? '')) return undone(delivery, EXISTS)
+  if (!['OK', '1'].includes(replyBytes(placed) ?? '')) return keptResult(write, delivery)
   const { piece: { key, type, value, expiresAtMs }, draft } = write
   const length = draft === undefined && value.form === 'string' ? value.bytes.length : draft?.length
   return { outcome: 'done', at, losses: draft?.losses ?? [], written: { key, type: value.form === 'dump' ? type : value.form, expiresAtMs, length, fieldExpiries: draft?.fieldExpiries ?? [], isNew } }

@@ -1,27 +1,33 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { sameAddress } from '../../explorer/address.ts'
+import { formatAddress, sameAddress } from '../../explorer/address.ts'
 import { readDatabases } from '../../explorer/reach/databases.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import { ask } from './ask.ts'
+import { hasLostNearlyAll, LEAST_KEPT_SHARE, wasEmptied } from './emptying.ts'
 import type { Job } from './job.ts'
 import { isUnknownCommand } from './replies.ts'
 import { hasOtherHistory, type SourceState, stateAt, wereReset, wipesBetween } from './source-state.ts'
 
 const MOST_NAMED = 32
-/** Without INFO, a smaller fall is put down to clients and expiries. */
-const LEAST_KEPT_SHARE = 0.9
+const SAMPLE_COUNT = 200
 const FREEING_POLL_MS = 250
 const MOST_FREEING_POLLS = 20
 
 /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
 export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
   const [remarkOnSource] = await Promise.all([watchSource(job), job.reader.primaryCheck.meetPrimaries()])
-  const scanned = await job.scan(filter, onKeys)
-  const checked = await remarkOnSource()
+  const samples = new Map<string, Bytes[]>()
+  const scanned = await job.scan(filter, (keys, node) => {
+    const sample = samples.get(formatAddress(node)) ?? []
+    if (sample.length < SAMPLE_COUNT) samples.set(formatAddress(node), [...sample, ...keys.slice(0, SAMPLE_COUNT - sample.length)])
+    return onKeys(keys, node)
+  })
+  const checked = await remarkOnSource(samples)
   const unchecked = scanned.shards.map(({ node }) => node).filter((node) => !checked.some((each) => sameAddress(each, node)))
   job.remarkOnMoves(scanned)
   await job.remarkOnShakenNodes(job.reader, 'This primary failed or was replaced while it was read, so keys that it lost then are missing.')
@@ -29,11 +35,11 @@ export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOpt
 }
 
 /** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after, which gives the primaries that were checked. One that has come meanwhile is not. */
-async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
+async function watchSource(job: Job): Promise<(samples: ReadonlyMap<string, readonly Bytes[]>) => Promise<NodeLabel[]>> {
   const { source } = job.options
   const checked: NodeLabel[] = []
   const states = (await Promise.all(source.primaries.map((node) => stateAt(source, node)))).filter((state) => state !== undefined)
-  return async () => {
+  return async (samples) => {
     for (const node of source.primaries) {
       if (source.keyspace.fromReplica === true && node.role === 'replica') job.remark({ text: 'This replica was read in place of its primary, so the latest writes may be missing.', node, isGap: false })
     }
@@ -43,7 +49,10 @@ async function watchSource(job: Job): Promise<() => Promise<NodeLabel[]>> {
       const now = source.staysPrimary(before.node) ? await stateAfter(source, before) : undefined
       if (now === undefined) return
       checked.push(before.node)
-      for (const text of [...replicaGaps(before, now), ...losses(before, now), ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
+      const gaps = [...replicaGaps(before, now), ...losses(before, now)]
+      const isEmptied = gaps.length === 0 && ((await wasEmptied(job.reader, before, now, samples.get(formatAddress(before.node)) ?? [])) ?? hasLostNearlyAll(before, now))
+      if (isEmptied) gaps.push('This server seems to have been emptied while it was read, so keys may be missing.')
+      for (const text of [...gaps, ...(await unreadFieldExpiries(job, now))]) job.remark({ text, node: before.node, isGap: true })
     }))
     await remarkOnOtherDatabases(job)
     return checked
@@ -73,6 +82,8 @@ function replicaGaps(before: SourceState, now: SourceState): string[] {
   if (node.role === 'replica' && replication === undefined) return ['This server is a replica, and without INFO it can’t be checked whether it has its primary’s keys.']
   if (node.role !== 'replica' || replication?.link === undefined) return []
   if (replication.link.state !== 'connected' && replication.link.downSeconds === undefined) return ['This replica has never finished a sync with its primary, so keys may be missing.']
+  // A full sync may begin with a flush, and one that breaks off while it is loaded ends with one.
+  if (replication.link.state !== 'connected' && before.keyCount === 0) return ['This replica is empty and cut off from its primary. A sync that broke off may have emptied it, so keys may be missing.']
   return hasOtherHistory(before, now) ? ['This replica took other data from a primary while it was read, so keys may be missing.'] : []
 }
 

@@ -7,8 +7,8 @@ import type { ReplicationFacts } from '../../explorer/replication/replication-da
 import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
 import { ask, wholeIn } from './ask.ts'
 
-/** Commands that take all keys of a database away at once. */
-const WIPING = ['FLUSHALL', 'FLUSHDB', 'SWAPDB']
+/** Commands that take all keys of a database or a slot away at once. */
+const WIPING = ['FLUSHALL', 'FLUSHDB', 'SWAPDB', 'SFLUSH', 'CLUSTER|FLUSHSLOT']
 const CALLS = 'cmdstat_'
 
 /** What a node says of the ways in which it loses keys. What it doesn't say is undefined. */
@@ -16,6 +16,9 @@ export interface SourceState {
   readonly node: NodeLabel
   readonly keyCount: number | undefined
   readonly evictedCount: number | undefined
+  readonly expiredCount: number | undefined
+  /** Keys that were handed to the background to be freed. */
+  readonly freedCount: number | undefined
   /** How often each command has run, by its name in INFO. */
   readonly callCounts: ReadonlyMap<string, number> | undefined
   readonly replication: ReplicationFacts | undefined
@@ -28,7 +31,7 @@ export function wipesBetween(before: SourceState, now: SourceState): string[] {
   const hasRun = (name: string): boolean => before.callCounts !== undefined && (now.callCounts?.get(asciiLower(name)) ?? 0) > (before.callCounts.get(asciiLower(name)) ?? 0)
   // A primary also gets a new replication id when its first replica comes, so the id alone says nothing.
   const wasReplicaMeanwhile = before.replication?.link === undefined && now.replication?.link === undefined && (hasRun('REPLICAOF') || hasRun('SLAVEOF'))
-  return [...WIPING.filter(hasRun), ...(wasReplicaMeanwhile && hasOtherHistory(before, now) ? ['REPLICAOF'] : [])]
+  return [...WIPING.filter(hasRun).map((name) => name.replace('|', ' ')), ...(wasReplicaMeanwhile && hasOtherHistory(before, now) ? ['REPLICAOF'] : [])]
 }
 
 export function hasOtherHistory({ replication: before }: SourceState, { replication: now }: SourceState): boolean {
@@ -42,13 +45,15 @@ export function wereReset(before: SourceState['callCounts'], now: SourceState['c
 
 /** @returns undefined if the node doesn't answer */
 export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceState | undefined> {
-  const [size, ...sections] = await ask(reach, node, [['DBSIZE'], ['INFO', 'stats'], ['INFO', 'replication'], ['INFO', 'keyspace'], ['INFO', 'commandstats']])
+  const [size, ...sections] = await ask(reach, node, [['DBSIZE'], ['INFO', 'stats'], ['INFO', 'replication'], ['INFO', 'keyspace'], ['INFO', 'memory'], ['INFO', 'commandstats']])
   if (size === undefined) return undefined
   const info = parseInfoFields(sections.map((section) => replyBytes(section) ?? '').join('\r\n'))
   const calls = [...info].filter(([name]) => name.startsWith(CALLS)).map(([name, text]) => [name.slice(CALLS.length), Number(/^calls=(\d+)/.exec(text)?.[1] ?? 0)] as const)
   const replication = replicationFactsIn(info)
+  const freedCount = wholeIn(info.get('lazyfreed_objects'))
   return {
     node, replication, keyCount: wholeIn(replyBytes(size)), evictedCount: wholeIn(info.get('evicted_keys')),
+    expiredCount: wholeIn(info.get('expired_keys')), freedCount: freedCount === undefined ? undefined : freedCount + (wholeIn(info.get('lazyfree_pending_objects')) ?? 0),
     hasExpiringFields: /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(info.get(`db${reach.keyspace.db}`) ?? ''),
     callCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(calls),
   }

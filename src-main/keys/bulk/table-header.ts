@@ -17,6 +17,8 @@ export interface Header {
   readonly columns: ReadonlyMap<Column, number>
   /** Whether it has the columns of an export, or all but one of its last three. A spreadsheet may have saved it again. */
   readonly isExport: boolean
+  /** Whether the name of the expiry's column says that it holds seconds. One like `expires` may hold dates. */
+  readonly namesSeconds: boolean
 }
 
 const NAMES: readonly (readonly [Column, RegExp])[] = [
@@ -26,10 +28,10 @@ const NAMES: readonly (readonly [Column, RegExp])[] = [
 /** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
 const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   [
-    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b|^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b|\b(time ?left|(delete|evict) ?at|keep ?for)\b|ttlms|ablauf|caducid|vencimiento|durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
+    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b|^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b|\b(time ?left|(delete|evict) ?at|keep ?for|cache ?(time|for|age|period))\b|ttlms|ablauf|caducid|vencimiento|durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
     'an expiry', 'give the seconds that are left in a column named "ttl"',
   ],
-  [/\b(h|hash ?)?fields?(names?)?\b|\b(feld|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
+  [/\b(h|hash ?)?fields?(names?)?\b|\b(feld|attr|attribute|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
   [/(?<!proto|geno|pheno|stereo|arche)types?\b|\b(kind|typ|tipo)\b|^тип|类型/, 'a type', 'name it "type"'],
   [/\b(redis)?db(index|idx|name|num|number|id|no)?\b|data ?base|key ?space|datenbank|数据库|^库/, 'a database', 'make a file without this column for each database and import that there'],
 ]
@@ -56,7 +58,8 @@ export function headerIn(head: string): Header {
       if (!columns.has('key') || !columns.has('value')) continue
       if (columns.size < named.length) throw new BulkRefusal(`two columns in line ${index + 1} have the same meaning; remove one of them`)
       cells.filter((cell) => columnOf(cell) === undefined).forEach(refuseTelling)
-      return { line: index + 1, delimiter, newline: text.endsWith('\r') ? '\r' : '\n', cells, above: lines.slice(0, index).map(cellsOf), columns, isExport }
+      const namesSeconds = /^ttl|(s|secs?|seconds)\)$|[ _-]s$|secs?$|seconds$/.test(nameOf(cells[columns.get('ttl') ?? -1] ?? ''))
+      return { line: index + 1, delimiter, newline: text.endsWith('\r') ? '\r' : '\n', cells, above: lines.slice(0, index).map(cellsOf), columns, isExport, namesSeconds }
     }
   }
   throw new BulkRefusal(OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ?? 'this file has no header with the columns "key" and "value"; add one as its first line')

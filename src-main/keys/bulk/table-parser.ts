@@ -11,8 +11,9 @@ import { type Column, columnsOf, type Header, headerIn } from './table-header.ts
 import { BulkRefusal, KeyTrouble } from './trouble.ts'
 
 const TOTALS = /^((grand )?total|sum|合计|总计):?$/i
-/** A TTL this close to the Unix time is taken for one. */
-const UNIX_TIME_RANGE_S = 10 * 365 * 86_400
+/** From here on, a TTL is more likely a Unix time, or a number that stands for "never". */
+const DECADES_S = 20 * 365 * 86_400
+const DATE = /^(19|2[01])\d\d(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])$/
 const MOST_ROW_CHARS = 2 * 1024 * 1024
 /** A quote counts only at the very start of a cell, so a separator or line end after this one has ended the cell. */
 const SPLIT_IN_QUOTES = /^ +"([^"]|"")*$/
@@ -100,7 +101,7 @@ export class TableParser implements ItemParser {
       const type = asciiTrim(textFromBytes(bytesFromExact(cell('type')))) || 'string'
       const value = this.#valueOf(asciiLower(type), cell('value'))
       const hasQuotes = !isExport && (isQuoted(cell('key')) || (value.form === 'string' && isQuoted(cell('value'))))
-      return [{ line, piece: { key, type, value, expiresAtMs: expiryOf(asciiTrim(cell('ttl')), isExport), part: 1, hasMore: false }, hasQuotes }]
+      return [{ line, piece: { key, type, value, expiresAtMs: expiryOf(asciiTrim(cell('ttl')), this.#header), part: 1, hasMore: false }, hasQuotes }]
     } catch (error) {
       if (!(error instanceof KeyTrouble)) throw error
       return [{ line, key, bad: error.message }]
@@ -129,10 +130,11 @@ function isQuoted(text: string): boolean {
   return /^["']/.test(text) && bytesFromExact(text) !== bytesFromText(text)
 }
 
-function expiryOf(ttl: string, isExport: boolean): number | undefined {
+function expiryOf(ttl: string, { isExport, namesSeconds }: Header): number | undefined {
   if (ttl === '' || ttl === '-1') return undefined
   if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl)) throw new KeyTrouble('its ttl is not a whole number of seconds above 0 (write it in plain digits, like 86400)')
   const ttlS = parseInt(ttl, 10)
-  if (!isExport && Math.abs(ttlS - Date.now() / 1000) < UNIX_TIME_RANGE_S) throw new KeyTrouble('its ttl looks like a Unix time, but must be the seconds that the key has left')
+  if (!isExport && ttlS >= DECADES_S) throw new KeyTrouble('its ttl looks like a Unix time, but must be the seconds that the key has left (under 20 years; leave it empty for no expiry)')
+  if (!namesSeconds && DATE.test(String(ttlS))) throw new KeyTrouble('its expiry looks like a date; give the seconds that the key has left, in a column named "ttl"')
   return Date.now() + ttlS * 1000
 }

@@ -1,8 +1,11 @@
+import type { Bytes } from '../../engine/bytes.ts'
 import { sameAddress } from '../../explorer/address.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
+import { wasEmptied } from './emptying.ts'
 import type { Job } from './job.ts'
 import { hasOtherHistory, type SourceState, stateAt, wipesBetween } from './source-state.ts'
 
+const SAMPLE_COUNT = 1000
 const RESYNCED = 'This replica has copied other data since its keys were counted.'
 
 /** Call it when a dialog begins to count, and its result before the job starts. That gives the reason if the database may have been exchanged. */
@@ -31,6 +34,8 @@ function whyExchanged(wipes: readonly string[]): string | undefined {
 export class WipeWatch {
   readonly #job: Job
   readonly #before: SourceState[]
+  /** The first keys that were not written since they were there. */
+  readonly #kept: Bytes[] = []
 
   private constructor(job: Job, before: SourceState[]) {
     this.#job = job
@@ -51,8 +56,20 @@ export class WipeWatch {
     if (why !== undefined) this.#job.abort(why)
   }
 
+  noteKept(key: Bytes): void {
+    if (this.#kept.length < SAMPLE_COUNT) this.#kept.push(key)
+  }
+
   async end(): Promise<void> {
-    for (const { name, node } of await this.#wipes()) this.#job.remark({ text: `${name} ran on this server during the job, so what was written may be lost.`, node, isGap: true })
+    const { writer } = this.#job
+    const wipes = await this.#wipes()
+    for (const { name, node } of wipes) this.#job.remark({ text: `${name} ran on this server during the job, so what was written may be lost.`, node, isGap: true })
+    if (wipes.length > 0 || this.#kept.length === 0 || this.#job.isHalted()) return
+    await Promise.all(this.#before.map(async (before) => {
+      const now = writer.reach.staysPrimary(before.node) ? await stateAt(writer.reach, before.node) : undefined
+      if (now === undefined || (await wasEmptied(writer, before, now, this.#kept)) !== true) return
+      this.#job.remark({ text: 'This server seems to have been emptied during the job, so keys that were skipped as existing are gone.', node: before.node, isGap: true })
+    }))
   }
 
   /** Nobody has seen a promoted replica's counters before, so any SWAPDB among them may have come since the confirmation. */

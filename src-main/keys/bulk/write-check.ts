@@ -60,6 +60,7 @@ export class WriteCheck {
     const { written, losses = [] } = result
     if (origin.line === undefined) ledger.record(origin.key, origin.node, result)
     else ledger.recordLine(origin.line, origin.key, origin.node, result)
+    if (result.kept !== undefined) this.#wipes.noteKept(result.kept)
     if (written === undefined) return
     for (const [finding, count] of losses) findings.add(finding, origin.key, count)
     this.#samples.delete(written.key)

@@ -1,5 +1,5 @@
 import { readTypedAddress } from '../../explorer/connect/typed-address.ts'
-import { passwordOfEnvironment, type TlsSettings } from '../../explorer/credentials.ts'
+import { givenCredentials, passwordOfEnvironment, type TlsSettings } from '../../explorer/credentials.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { didYouMean } from '../../explorer/suggestion.ts'
 import { SLOT_COUNT } from '../../engine/key-slot.ts'
@@ -136,7 +136,7 @@ export function givesAccess(options: ReadonlyMap<string, string>): boolean {
 export function accessOptions(options: ReadonlyMap<string, string>, env: Readonly<Record<string, string | undefined>>): TribAccess {
   const password = options.get('pass') ?? (passwordOfEnvironment(env) || undefined)
   return {
-    credentials: password === undefined ? undefined : { username: options.get('user'), password },
+    credentials: givenCredentials(options.get('user'), password),
     tls: options.has('tls') ? tlsOptions(options) : undefined,
   }
 }
@@ -222,9 +222,4 @@ export function decimalOption(options: ReadonlyMap<string, string>, name: string
   if (text === undefined) return undefined
   if (!/^\d{1,6}(\.\d+)?$/.test(text)) throw new UsageError(`Invalid value '${text}' for --${name}: give a number`)
   return Number(text)
-}
-
-/** As in redis-cli, a user name without a password does not log in. */
-export function unusedUserAdvice(user: string, passwordOption = '--pass'): string {
-  return `User ${user} was not logged in, since no password was given. If it needs none, add ${passwordOption} ''`
 }

@@ -1,5 +1,5 @@
 import { TribRefusal } from '../api.ts'
-import { parseTribArguments, subcommandFirst, type TribArguments, unknownWord, unusedUserAdvice, UsageError } from './arguments.ts'
+import { parseTribArguments, subcommandFirst, type TribArguments, unknownWord, UsageError } from './arguments.ts'
 import type { TribConsole } from './console.ts'
 import { helpLines, SUBCOMMAND_WORDS, subcommandHelpLines } from './help.ts'
 import { SOURCE_SECRETS } from './options.ts'
@@ -33,7 +33,6 @@ async function run(argv: readonly string[], console: TribConsole): Promise<numbe
   const args = await withAnswers(parseTribArguments(subcommand, rest), console)
   const session = new TribSession(args, console)
   try {
-    warnOfUnusedUsers(session, console)
     for (const option of args.replaced ?? []) console.problem(console.paint(`[WARNING] --${option} is given more than once. Only the last one counts.`))
     const planFile = args.options.get('plan')
     return await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
@@ -57,15 +56,6 @@ async function withAnswers(args: TribArguments, { askSecret, saysYes }: TribCons
 function withSourceAdvice(error: unknown, session: TribSession): unknown {
   if (!(error instanceof TribRefusal) || error.operationId === undefined || session.sourceAccess.credentials === undefined) return error
   return new TribRefusal(error.code, [...error.lines, `      Both need the source's credentials again: ${SOURCE_SECRETS}.`], error.operationId)
-}
-
-/** As in redis-cli, a user name without a password does not log in. Where `default` needs none, the work is then done with its rights. */
-function warnOfUnusedUsers({ args: { options }, access, sourceAccess, sentinelAccess }: TribSession, console: TribConsole): void {
-  const [user, sourceUser] = [options.get('user'), options.get('from-user')]
-  if (user !== undefined && access.credentials === undefined) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(user)}`))
-  if (sourceUser !== undefined && sourceAccess.credentials === undefined) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(sourceUser, '--from-pass')}`))
-  const sentinelUser = options.get('from-sentinel-user')
-  if (sentinelUser !== undefined && sentinelAccess.credentials?.username !== sentinelUser) console.problem(console.paint(`[WARNING] ${unusedUserAdvice(sentinelUser, '--from-sentinel-pass')}`))
 }
 
 function showRefusal(refusal: TribRefusal, json: boolean, console: TribConsole): number {

@@ -1,3 +1,4 @@
+import { givenCredentials } from '../../explorer/credentials.ts'
 import { asciiTrim } from '../../engine/ascii.ts'
 import { shellLine } from '../shell-line.ts'
 import { linesOf } from '../transcript/lines.ts'
@@ -71,7 +72,7 @@ export class TribSession {
     const { options } = this.args
     const password = options.get('from-pass') ?? (this.io.env['SLOTSCOPE_FROM_AUTH'] || undefined)
     return {
-      credentials: password === undefined ? undefined : { username: options.get('from-user'), password },
+      credentials: givenCredentials(options.get('from-user'), password),
       // The source is outside the cluster, so it has its own path. It shares the guard, because MIGRATE is sent to the source but
       // writes to the target.
       path: new NetworkPath({ guard: this.access.path?.guard }),
@@ -83,7 +84,7 @@ export class TribSession {
     const { options } = this.args
     const { credentials, path } = this.sourceAccess
     const password = options.get('from-sentinel-pass') ?? (this.io.env['SLOTSCOPE_FROM_SENTINEL_AUTH'] || undefined)
-    return { credentials: password === undefined ? credentials : { username: options.get('from-sentinel-user'), password }, path }
+    return { credentials: givenCredentials(options.get('from-sentinel-user'), password) ?? credentials, path }
   }
 
   /** Asks whether a live import should switch over. Undefined where output is for programs, which can't answer. */

@@ -1,3 +1,4 @@
+import { connect } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { BulkOrder } from '../../../src-main/contract/bulk.ts'
 import { isKindMissing } from '../../support/server-kinds.ts'
@@ -62,6 +63,48 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     await underWay(jobId)
     await source.client.flushall()
     expect((await lab.ended(jobId)).state).toBe('incomplete')
+  })
+
+  const flushAndLeave = ({ port }: Standalone): unknown => connect(port, '127.0.0.1').end('FLUSHALL\r\n').resume()
+
+  it('notices a FLUSHALL that is not counted, since its client has left', async () => {
+    const source = await lab.standalone(KIND)
+    await fill(source.client, 'k', 30_000)
+    const jobId = await lab.start(source.id, exportAll(), 'normal')
+    await underWay(jobId)
+    flushAndLeave(source)
+    expect((await lab.ended(jobId)).state).toBe('incomplete')
+  })
+
+  it('notices such a FLUSHALL of the keys that an import has skipped', async () => {
+    const target = await lab.standalone(KIND)
+    const keys = Array.from({ length: 20_000 }, (_, at) => `k:${at}`)
+    await target.client.mset(new Map(keys.map((key) => [key, 'old'])))
+    await lab.upload(Buffer.from(`key,value\n${keys.map((key) => `${key},new\n`).join('')}`))
+    const jobId = await lab.start(target.id, { kind: 'import', fileName: 'keys', replaces: false }, 'normal')
+    await until('keys are skipped', async () => (await lab.report(jobId)).total.skipped > 0)
+    flushAndLeave(target)
+    expect((await lab.ended(jobId)).state).toBe('incomplete')
+  })
+
+  it('is complete although clients delete half of the keys', async () => {
+    const source = await lab.standalone(KIND)
+    await fill(source.client, 'k', 20_000)
+    const doomed = (await source.client.keys('*')).filter((_, at) => at % 2 === 0)
+    const jobId = await lab.start(source.id, exportAll(), 'normal')
+    await underWay(jobId)
+    await source.client.unlink(doomed)
+    expect((await lab.ended(jobId)).state).toBe('complete')
+  })
+
+  it('does not take an empty replica without its primary for a whole copy', async () => {
+    const primary = await servers.server('--repl-diskless-sync-delay', '0')
+    const replica = await servers.server('--replicaof', '127.0.0.1', String(primary.port))
+    await until('it has synced', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+    await primary.stop()
+    await until('it is cut off', async () => (await replica.text('info', 'replication')).includes('master_link_status:down'))
+    const { jobId } = await lab.page.value('bulk.start', { connectionId: await lab.connect(replica.port), keyspace: { db: 0, fromReplica: true }, order: exportAll(), speed: 'fast' })
+    expect(verdictOf(await lab.ended(jobId))).toEqual(incompleteFor('empty and cut off'))
   })
 
   it('does not take a replica that never synced for its primary', async () => {

@@ -116,6 +116,16 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
     save('guarded', node.port, true)
     const runs = [await cli(['--connection', 'guarded', 'set', 'a', 1]), await cli(['--connection', 'guarded'], 'set a 1\n'), await cli(['--connection', 'guarded', 'get', 'a'])]
     expect(runs.map(({ code }) => code)).toEqual([1, 1, 0])
+    writeFileSync(join(servers.folder, 'write.lua'), "return redis.call('set', KEYS[1], 1)")
+    expect((await cli(['--connection', 'guarded', '--eval', join(servers.folder, 'write.lua'), 'a'])).code).toBe(1)
+  })
+
+  it.each(['nopass', '>one'])('never works as default for a user with %s whose password is not given', async (rule) => {
+    await node.call('acl', 'setuser', 'reader', 'reset', 'on', rule, '~*', '+@read', '+@connection')
+    for (const way of [['-u', `redis://reader:@127.0.0.1:${node.port}`], ['-u', `redis://127.0.0.1:${node.port}?username=reader`], ['-p', node.port, '--user', 'reader']]) {
+      for (const run of [await cli([...way, 'set', 'a', 1]), await cli([...way, '-c'], 'set a 1\n'), await cli([...way, '--pipe'], 'set a 1\r\n')]) expect(run.stdout + run.stderr).toMatch(/NOPERM|WRONGPASS/)
+    }
+    expect(await keysOf(node)).toEqual([])
   })
 
   it("takes a saved connection without a group to the sentinels' only primary, and refuses to choose among several", async () => {
@@ -174,6 +184,12 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
       expect(stdout.match(/\b(app|default)\b/g)).toEqual(['app', 'app'])
       const runs = await Promise.all([[':all', 'nosuch'], ['-e', ':all', 'nosuch'], ['-e', ':all', 'ping'], ['-r', 2, ':all', 'ping']].map((words) => cli(['-p', first.port, ...words])))
       expect(runs.map(({ code }) => code)).toEqual([0, 1, 0, 1])
+    })
+
+    it('ends with 1 if a read-only connection did not send a command to several nodes', async () => {
+      save('watch', first.port, true)
+      const runs = [await cli(['--connection', 'watch', ':masters', 'flushall']), await cli(['--connection', 'watch'], ':masters flushall\n'), await cli(['--connection', 'watch', ':masters', 'dbsize'])]
+      expect(runs.map(({ code }) => code)).toEqual([1, 1, 0])
     })
 
     it('takes no write from a replica without cluster mode to the cluster', async () => {

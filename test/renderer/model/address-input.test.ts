@@ -14,6 +14,8 @@ describe('parseAddressInput', () => {
     ['valkey://ada:p%40ss@[::1]:7000/0', { host: '::1', port: 7000, username: 'ada', password: 'p@ss', db: 0 }],
     ['redis://:secret@h:1', { host: 'h', port: 1, password: 'secret' }],
     ['rediss://host', { host: 'host', port: 6379, tls: true }],
+    ['redis://host?sslmode=require', { host: 'host', port: 6379, tls: true, unused: ['sslmode'] }],
+    ['redis://host?sslmode=disable', { host: 'host', port: 6379, unused: ['sslmode'] }],
     ['valkeys://u:p@host:7000', { host: 'host', port: 7000, username: 'u', password: 'p', tls: true }],
     ['redis://:pa,ss@h:1, redis://:x@b:2', { host: 'h', port: 1, password: 'pa,ss', more: [{ host: 'b', port: 2 }], unused: ['password'] }],
     ['redis://a:1,redis://:p@b:2', { host: 'a', port: 1, more: [{ host: 'b', port: 2 }], unused: ['password'] }],

@@ -26,13 +26,6 @@ describe('a refusal', () => {
     expect([exitCode, problems]).toEqual([1, ['<[ERR] Node 127.0.0.1:7002 is not empty! Reshard data away and try again.>', '<      Or let --drain move its slots to the other masters first.>']])
     expect(JSON.parse(lines.at(-1)!)).toEqual({ kind: 'refused', code: 'NODE_HAS_SLOTS', message: expect.stringMatching(/^Node 127\.0\.0\.1:7002 is not empty!/) })
   })
-
-  it.each([['--user ann', 1], ['', 0]])('says if the user was not logged in: "%s"', async (option, count) => {
-    first.next(/^/, new Error('NOAUTH Authentication required.'), Infinity)
-    const { exitCode, problems } = await trib(cluster, `info ${option} ${SEED}`.replace('  ', ' '))
-    const advice = "[WARNING] User ann was not logged in, since no password was given. If it needs none, add --pass ''"
-    expect([exitCode, problems.filter((line) => line === advice).length]).toEqual([1, count])
-  })
 })
 
 describe('a saved plan', () => {

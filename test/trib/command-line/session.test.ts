@@ -45,7 +45,7 @@ describe('who logs in at the nodes', () => {
 
   it.each([
     ['', {}, undefined],
-    ['--from-user ann', {}, undefined],
+    ['--from-user ann', {}, { username: 'ann', password: '' }],
     ['--from-user ann --from-pass own', { SLOTSCOPE_FROM_AUTH: 'x' }, { username: 'ann', password: 'own' }],
     ['', { SLOTSCOPE_FROM_AUTH: 'x' }, { username: undefined, password: 'x' }],
     ['', { SLOTSCOPE_FROM_AUTH: '' }, undefined],
