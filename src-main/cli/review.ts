@@ -2,7 +2,6 @@ import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node
 import { basename, dirname, join } from 'node:path'
 import { isMissedIfAbsent, isReviewed, MOST_REVIEWED, UNREVIEWED_FOLDER } from '../contract/review.ts'
 import { DeployRefusal } from '../deploy/blueprint.ts'
-import { PRECAUTIONS } from '../deploy/review/precautions.ts'
 import type { Review, ReviewedNode, ReviewFinding } from '../deploy/review/review-data.ts'
 import { reviewFiles } from '../deploy/review/review.ts'
 import { systemText } from '../explorer/connect-failure.ts'
@@ -106,9 +105,9 @@ function namesText(names: readonly string[]): string {
 function findingLines(same: readonly ReviewFinding[]): string[] {
   const line = ({ level, text }: ReviewFinding, names: readonly string[]): string => `${MARKS[level]} ${names.length === 0 ? '' : `${namesText(names)}: `}${text}`
   if (same.length < 3 || same[0]!.code === 'refused-setting') return same.map((finding) => line(finding, finding.names))
-  const first = line(same[0]!, [...new Set(same.flatMap(({ names }) => names))])
-  const steps = same[0]!.precautions.map((each) => ` ${PRECAUTIONS[each]}`).join('')
-  return [`${first.slice(0, first.length - steps.length)} The same for ${namesText(same.slice(1).map(({ detail }) => detail))}.${steps}`]
+  const { advice, text } = same[0]!
+  const withOthers = `${advice} The same for ${namesText(same.slice(1).map(({ detail }) => detail))}.${text.slice(advice.length)}`
+  return [line({ ...same[0]!, text: withOthers }, [...new Set(same.flatMap(({ names }) => names))])]
 }
 
 function reviewLines({ nodes, shape, findings, others }: Review): string[] {

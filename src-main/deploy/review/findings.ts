@@ -179,7 +179,8 @@ export class Findings {
     return LEVELS.flatMap(([level, wordings]) => Object.keys(wordings).flatMap((code) => byCode.get(code as ReviewCode) ?? []).map(({ code, detail, names }) => {
       const shown = printable(detail)
       const precautions = precautionsOf(code, this.isRestartSafe)
-      return { code, detail: shown, names: [...names].map(printable), level, precautions, text: [(wordings as Wordings<ReviewCode>)[code](shown), ...precautions.map((each) => PRECAUTIONS[each])].join(' ') }
+      const advice = (wordings as Wordings<ReviewCode>)[code](shown)
+      return { code, detail: shown, names: [...names].map(printable), level, precautions, advice, text: [advice, ...precautions.map((each) => PRECAUTIONS[each])].join(' ') }
     }))
   }
 }

@@ -35,7 +35,9 @@ export interface ReviewFinding {
   /** The port, address, path or reason that it is about. */
   readonly detail: string
   readonly precautions: readonly Precaution[]
-  /** What is wrong and what to do, with the precautions, in English. */
+  /** What is wrong and what to do, in English. */
+  readonly advice: string
+  /** The same, followed by the precautions. */
   readonly text: string
 }
 

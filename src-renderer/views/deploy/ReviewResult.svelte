@@ -22,6 +22,7 @@
     <strong>{text.finding(finding)}</strong>
     {#if finding.names.length > 0}<p>{finding.names.join(', ')}</p>{/if}
     {#if finding.details.length > 1}<p>{text.likewise(finding.details.slice(1))}</p>{/if}
+    {#if finding.precautions.length > 0}<p>{text.precautions(finding)}</p>{/if}
   </FindingCard>
 {:else}
   <FindingCard tone="ok" code="none"><strong>{text.nothing}</strong></FindingCard>
