@@ -65,26 +65,24 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     expect((await lab.ended(jobId)).state).toBe('incomplete')
   })
 
-  const flushAndLeave = ({ port }: Standalone): unknown => connect(port, '127.0.0.1').end('FLUSHALL\r\n').resume()
-
   it('notices a FLUSHALL that is not counted, since its client has left', async () => {
     const source = await lab.standalone(KIND)
     await fill(source.client, 'k', 30_000)
     const jobId = await lab.start(source.id, exportAll(), 'normal')
     await underWay(jobId)
-    flushAndLeave(source)
+    connect(source.port, '127.0.0.1').end('FLUSHALL\r\n').resume()
     expect((await lab.ended(jobId)).state).toBe('incomplete')
   })
 
-  it('notices such a FLUSHALL of the keys that an import has skipped', async () => {
+  it('notices without a counted flush that the keys are gone that an import has skipped', async () => {
     const target = await lab.standalone(KIND)
     const keys = Array.from({ length: 20_000 }, (_, at) => `k:${at}`)
     await target.client.mset(new Map(keys.map((key) => [key, 'old'])))
     await lab.upload(Buffer.from(`key,value\n${keys.map((key) => `${key},new\n`).join('')}`))
     const jobId = await lab.start(target.id, { kind: 'import', fileName: 'keys', replaces: false }, 'normal')
-    await until('keys are skipped', async () => (await lab.report(jobId)).total.skipped > 0)
-    flushAndLeave(target)
-    expect((await lab.ended(jobId)).state).toBe('incomplete')
+    await until('more than a tenth is skipped', async () => (await lab.report(jobId)).total.skipped > 5000)
+    await target.client.del(keys)
+    expect(verdictOf(await lab.ended(jobId))).toEqual(incompleteFor('emptied during the job'))
   })
 
   it('is complete although clients delete half of the keys', async () => {
