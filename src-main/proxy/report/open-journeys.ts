@@ -9,6 +9,9 @@ import type { LibraryTally } from './library-tally.ts'
 /** A command that isn't sent again within this time has ended with its redirect. */
 const PATIENCE_MS = 2000
 const MOST_OPEN = 10_000
+/** The memory budget doesn't count these keys. */
+const MOST_KEY_BYTES = 1024 ** 2
+const STRING_BYTES = 32
 const COMPARED_ARGUMENTS = 16
 const COMPARED_BYTES = 256
 
@@ -43,6 +46,7 @@ export class OpenJourneys {
   /** How many there are for each slot. Most commands need no signature, then. */
   readonly #slotCounts = new Map<number | undefined, number>()
   #count = 0
+  #keyBytes = 0
 
   get isEmpty(): boolean {
     return this.#count === 0
@@ -50,7 +54,7 @@ export class OpenJourneys {
 
   /** @returns false if there is no room for it */
   keep(journey: Journey, command: CommandFacts): boolean {
-    if (this.#count >= MOST_OPEN) return false
+    if (this.#count >= MOST_OPEN || this.#keyBytes >= MOST_KEY_BYTES) return false
     const signature = signatureOf(command)
     const others = this.#waiting.get(signature)
     if (others === undefined) this.#waiting.set(signature, [journey])
@@ -82,7 +86,8 @@ export class OpenJourneys {
     return overdue
   }
 
-  #add({ summary: { slot } }: Journey, count: number): void {
+  #add({ summary: { slot, keys } }: Journey, count: number): void {
+    this.#keyBytes += count * keys.reduce((sum, key) => sum + key.length + STRING_BYTES, 0)
     const slotCount = (this.#slotCounts.get(slot) ?? 0) + count
     if (slotCount === 0) this.#slotCounts.delete(slot)
     else this.#slotCounts.set(slot, slotCount)

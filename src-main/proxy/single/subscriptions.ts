@@ -35,7 +35,9 @@ export class Subscriptions {
   /** The shard channel that the proxy is leaving just now. Nodes also end such subscriptions by themselves, in the same words. */
   #leaving: Bytes | undefined
   #work: Promise<unknown> = Promise.resolve()
-  #changeCount = 0
+  /** Messages that come during a SUBSCRIBE, and must not overtake its confirmation. */
+  #early: Bytes[] | undefined
+  #earlyBytes = 0
   #nameBytes = 0
   #isFollowing = false
   #unlisten: (() => void) | undefined
@@ -46,7 +48,7 @@ export class Subscriptions {
   }
 
   get heldBytes(): number {
-    return this.#nameBytes + this.#copies.heldBytes
+    return this.#nameBytes + this.#earlyBytes + this.#copies.heldBytes
   }
 
   get isActive(): boolean {
@@ -56,27 +58,17 @@ export class Subscriptions {
   /** @returns the confirmations, or one error if a node refuses any of the names */
   subscribe(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
     this.#unlisten ??= this.#courier.parts.map.onRead((gone) => this.#follow(gone))
-    return this.#change(async () => {
-      const held = this.#held[kind]
-      const added: Bytes[] = []
-      let confirmations = ''
-      for (const name of names) {
-        if (!held.has(name)) {
-          added.push(name)
-          held.set(name, new Set())
-          this.#nameBytes += sizeBytesOf([name])
-        }
-        const refusal = (await this.#checkRight(kind, name)) ?? (await this.#placePatiently(kind, name))
-        if (refusal !== undefined) return this.#takeBack(kind, added).then(() => refusal)
-        confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
-      }
-      return confirmations
+    return this.#inTurn(async () => {
+      const early: Bytes[] = (this.#early = [])
+      const reply = await this.#addAll(kind, names).finally(() => ([this.#early, this.#earlyBytes] = [undefined, 0]))
+      // After a refusal, a client that has no subscription would take a message for its next reply.
+      return reply + (isError(reply) ? early.filter((message) => this.#isWanted(message)) : early).map((message) => this.#inProtocol(message)).join('')
     })
   }
 
   /** @param names none for all */
   unsubscribe(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
-    return this.#change(async () => {
+    return this.#inTurn(async () => {
       const held = this.#held[kind]
       const left = names.length > 0 ? names : [...held.keys()]
       // With nothing to leave, no node would see the command.
@@ -107,10 +99,21 @@ export class Subscriptions {
     return done
   }
 
-  #change(work: () => Promise<Bytes>): Promise<Bytes> {
-    this.#changeCount++
-    // The confirmations are written some promises later.
-    return this.#inTurn(work).finally(() => setImmediate(() => this.#changeCount--))
+  async #addAll(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
+    const held = this.#held[kind]
+    const added: Bytes[] = []
+    let confirmations = ''
+    for (const name of names) {
+      if (!held.has(name)) {
+        added.push(name)
+        held.set(name, new Set())
+        this.#nameBytes += sizeBytesOf([name])
+      }
+      const refusal = (await this.#checkRight(kind, name)) ?? (await this.#placePatiently(kind, name))
+      if (refusal !== undefined) return this.#takeBack(kind, added).then(() => refusal)
+      confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
+    }
+    return confirmations
   }
 
   #follow(gone: readonly NodeAddress[]): void {
@@ -169,7 +172,9 @@ export class Subscriptions {
     const { map } = this.#courier.parts
     if (kind === 's' || !name.startsWith('__key')) return links.size > 0 ? [] : [(kind === 's' ? map.ownerOf(keySlot(name)) : undefined) ?? map.home]
     // A primary that has become a replica would tell of the same keys again.
-    for (const link of links) if (!map.primaries.includes(link.address)) link.close()
+    const demoted = [...links].map(({ address }) => address).filter((node) => !map.primaries.includes(node))
+    // The other subscriptions of their links are made again at once.
+    if (demoted.length > 0) this.#follow(demoted)
     return map.primaries
   }
 
@@ -237,10 +242,10 @@ export class Subscriptions {
   #takePush(reply: Bytes, link: NodeLink): boolean {
     if (MESSAGE.test(reply)) {
       if (FROM_ALL_PRIMARIES.test(reply) && this.#copies.isCopy(reply, link, performance.now())) return true
-      const message = this.#courier.greeting.protocol === 3 ? `>${reply.slice(1)}` : reply
-      // A message must not overtake the confirmation of its subscription.
-      if (this.#changeCount > 0) this.#port.say(message)
-      else this.#port.push(message)
+      if (this.#early !== undefined) {
+        this.#early.push(reply)
+        this.#earlyBytes += reply.length
+      } else if (this.isActive) this.#port.push(this.#inProtocol(reply))
       return true
     }
     const ended = reply.startsWith(SHARD_ENDED) ? bytesOf(elementsOf(reply)[1]!) : undefined
@@ -248,6 +253,15 @@ export class Subscriptions {
     this.#held.s.get(ended)?.delete(link)
     void this.#courier.parts.map.refresh()
     return true
+  }
+
+  #isWanted(message: Bytes): boolean {
+    const [word, name] = elementsOf(message).map(bytesOf)
+    return this.#held[word!.slice(0, -'message'.length) as Kind].has(name!)
+  }
+
+  #inProtocol(message: Bytes): Bytes {
+    return this.#courier.greeting.protocol === 3 ? `>${message.slice(1)}` : message
   }
 
   #confirmation(word: string, name: Bytes | undefined, kind: Kind): Bytes {

@@ -88,6 +88,21 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const) describe.skipIf(isKindMis
       expect(await clientAt(port).say('RPUSH b y', 'LLEN b')).toEqual([':1', ':1'])
     })
 
+    it('gives no message after the last subscription has ended or was refused', async () => {
+      await everywhere('ACL SETUSER low on >pw +@all resetchannels &busy')
+      const [client, publisher] = [clientAt(await start()), clientAt(cluster.nodes[0]!.port)]
+      const publishing = setInterval(() => publisher.write(...Array.from({ length: 20 }, () => 'PUBLISH busy x')), 1)
+      onTestFinished(() => clearInterval(publishing))
+      await client.ask('AUTH low pw')
+      for (let round = 0; round < 30; round++) {
+        client.write('SUBSCRIBE busy')
+        await client.read(2)
+        client.write('UNSUBSCRIBE')
+        while (!(await client.read(1))[0]!.includes('unsubscribe'));
+        expect([await client.ask('SUBSCRIBE busy other'), await client.ask('ECHO own')]).toEqual([refused('NOPERM'), '$3\r\nown'])
+      }
+    })
+
     it('is not opened to others while the default user needs no password', async () => {
       await everywhere('ACL SETUSER app on >pw +cluster +command')
       const args = ['proxy', ...(mode === 'single' ? ['--single'] : []), '--port', '0', '--bind', '0.0.0.0', '--user', 'app', cluster.address(0)]
