@@ -22,22 +22,24 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
 
 const inChinese = (detail: string): string => PHRASES.reduce((text, [phrase, chinese]) => text.replace(phrase, chinese), detail)
 const FROM_INSIDE = '其他容器可以访问；如果是 IP 地址，Linux 宿主机也可以。macOS 或 Windows 上的 Docker Desktop 和其他机器则不行。'
-const setPassword = (place: string): string => `${place === '' ? '请设置 requirepass' : `requirepass 在这里不起作用，请把 default 用户的 nopass 换成密码（${place}）`}。之后副本需要 masterauth，哨兵需要“sentinel auth-pass”。`
-const AWAIT_REWRITE = '运行 CONFIG SET appendonly yes，并等到 INFO persistence 显示没有进行中或已排定的重写，且 aof_last_bgrewrite_status:ok'
+const setPassword = (place: string): string => `${place === '' ? '请设置 requirepass' : `requirepass 在这里不起作用，请把 default 用户的 nopass 换成密码（${place}）`}。之后所有服务器都需要把它设为 masterauth，哨兵需要“sentinel auth-pass”。创建命令、健康检查和客户端也需要它。`
+const ANNOUNCE_HOST = '请把每个节点的端口和总线端口发布到其他节点都没有使用的端口号上，把 cluster-announce-port 和 cluster-announce-bus-port 设为这些端口号，并把 cluster-announce-ip 设为宿主机的地址。'
 
 const PRECAUTIONS: Readonly<Record<ReviewFinding['precautions'][number], string>> = {
-  'append-only': `以 appendonly yes 启动的服务器会忽略快照。如果它已有键，请在修改和任何重启之前${AWAIT_REWRITE}。`,
-  'new-place': `服务器在新位置启动时是空的，其副本也会随之清空。如果服务器已有键，请在任何重启之前停止写入，用 redis-cli --rdb FILE 保存每台的键，如有 nodes.conf 也一并复制。然后全部停止，把各自的文件按它加载的文件名放到新位置，并以 appendonly no 启动。原先为 yes 的，请先${AWAIT_REWRITE}，再改回去。`,
-  'other-settings': '如果服务器已有键，请先确认修改后 dir、dbfilename、appendonly、appendfilename 和 replicaof 与上次运行时相同，否则服务器启动后可能是空的。',
-  'first-sync': '副本连上主节点时会丢弃自己的键。如果服务器已有键，请先在每台上运行 SAVE 并把文件复制到别处，再让持有所需键的那台做主节点。',
-  'present-primary': '如果服务器已在运行，请先用 ROLE 查明当前的主节点，并在每一行 replicaof 和“sentinel monitor”中写上它。它自己不能有 replicaof。',
-  'new-cluster': '如果服务器已有键，不要为此清空它们或删除 nodes.conf。请保留已有的集群，或用新节点创建集群后把键复制过去。',
-  'new-address': '在已有的集群中，请每次只改一个节点，并等到其他节点重新看到它。',
+  'append-only': '以 appendonly yes 启动的服务器会忽略快照。如果它已有键，请在修改和任何重启之前运行 CONFIG SET appendonly yes，并等到 INFO persistence 显示没有进行中或已排定的重写，且 aof_last_bgrewrite_status:ok。',
+  'new-place': '服务器在新位置启动时是空的，其副本也会随之清空。',
+  'other-settings': '如果服务器已有键，请先确认修改后 dir、dbfilename、appendonly、appendfilename、replicaof、maxmemory 和通告的地址与上次运行时相同，否则服务器可能丢失键。',
+  'first-sync': '副本连上主节点时会丢弃自己的键。如果服务器已有键，请先停止写入，在每台上运行 SAVE 并把文件复制到别处，再让持有所需键的那台做主节点。',
+  'present-primary': '如果服务器已在运行，请先停止写入和哨兵。用 ROLE 查明当前的主节点（如有多个，选持有所需键的那个），并在每一行 replicaof 和“sentinel monitor”中写上它。它自己不能有 replicaof。最后再启动哨兵。',
+  'new-cluster': '请保留已有的集群：不要清空节点或删除它的 nodes.conf。',
+  'new-address': '地址变更期间，副本可能连到错误的主节点，并替换掉自己的键。',
   'same-names': '如果服务器已有键，请保持项目、工作负载和卷的名称不变：改名后服务器会得到一个空卷。',
-  'eviction': '如果它已有键，请让 maxmemory 高于 INFO 中的 used_memory，否则它会淘汰键或拒绝写入。',
-  'other-version': '如果服务器已有键，请只升级：旧版本或另一种产品可能无法加载它们的文件。要更换产品，请把键复制到新服务器。',
-  'lost-primary': '请先恢复已停止的主节点，但必须带着它保存的键。如果键已不在，请在它启动之前在其副本上运行 CLUSTER FAILOVER TAKEOVER。分给其他主节点的槽不会带上原来的键。',
-  'restart': '在这里重启或更换容器可能丢失键。如果已有键，请先用 redis-cli --rdb FILE 保存每个主节点的键。',
+  'eviction': '请让 maxmemory 明显高于 INFO 中的 used_memory。达到上限时服务器会删除键；只有 maxmemory-policy 为 noeviction 时才改为拒绝写入。',
+  'other-version': '旧版本可能无法加载已保存的键；如果键来自 7.2 之后的 Redis 或 8.1 之后的 Valkey，另一种产品也可能无法加载。请选择能加载所有这些键的服务器。',
+  'lost-primary': '如果有主节点已停止，请先把它的文件夹复制到别处。如果 DBSIZE 显示某个副本持有它的键，请在主节点启动之前在该副本上运行 CLUSTER FAILOVER TAKEOVER，否则副本会复制较旧的状态。如果没有这样的副本，请用主节点自己的文件启动它。trib fix 分给其他主节点的槽不会带上原来的键。',
+  'restart': '在这里重启或更换容器可能丢失键。',
+  'failover': '修改期间，故障转移可能提升一个缺少键的副本。',
+  'new-servers': '如果服务器已有键，请不要改动它们及其文件。复制一份文件，修正并检查后用它启动新服务器：使用单独的项目或命名空间、端口、文件夹和卷，且不含任何旧服务器的地址。停止写入，用 redis-cli --rdb NAME.rdb 保存每个旧主节点（与主节点断开的副本会拒绝该命令：如果键在它那里，请运行 SAVE 并复制文件）。新集群用 slotscope trib restore 读入这些文件所在的文件夹。其他主节点必须以 appendonly no 从它的文件启动；要开启该项，请先用 CONFIG SET，再修改配置。等 DBSIZE 显示所有键都已在新服务器上，才可移除旧服务器。',
 }
 
 const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
@@ -53,16 +55,16 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'crlf-script': (path) => `${path} 使用 Windows 换行符，Linux 无法运行它。请以 LF 保存。`,
   'container-ends': () => '服务器转入后台，又没有别的进程在运行，容器会立即退出。请设置 daemonize no，启动时也不要加 &。',
   'blocks-script': () => '有一个服务器在前台启动，脚本永远执行不到后面的行。请加上 & 或 daemonize yes。',
-  'cluster-off': () => '没有开启集群模式。请设置 cluster-enabled yes。',
+  'cluster-off': () => '没有开启集群模式。请设置 cluster-enabled yes，并给每个节点单独的 dir。',
   'same-port': (port) => `本机端口 ${port} 被占用了两次，第二个节点将无法启动。`,
   'same-address': (address) => `多个节点使用了地址 ${address}。每个节点都需要自己的地址。`,
-  'same-nodes-file': (path) => `多个节点把状态保存在 ${path}，只有第一个能启动。请给每个节点单独的 dir 或 cluster-config-file。`,
+  'same-nodes-file': (path) => `多个节点把状态保存在 ${path}，只有第一个能启动。请给每个节点单独的 dir。`,
   'bus-port-too-high': (port) => `集群总线需要端口 ${port}。请选择不大于 55535 的端口，或设置 cluster-port。`,
   'bus-not-published': (port) => `总线端口 ${port} 没有发布，其他节点却被指向宿主机。创建集群时会一直等待。`,
   'port-not-published': (port) => `端口 ${port} 没有发布，客户端和副本却被指向宿主机。`,
   'published-port-unused': (ports) => `发布的端口上没有程序监听（${ports}）。请发布服务器的端口，或让它监听这个端口。`,
-  'announced-port': (ports) => `通告的端口与发布的端口不同（${ports}）。请把 cluster-announce-port 和 cluster-announce-bus-port 设为宿主机的端口。`,
-  'announces-loopback': (host) => `节点通告的是 ${host}，而对其他容器来说，这个地址是它们自己。请通告宿主机的地址。`,
+  'announced-port': (ports) => `通告的端口与发布的端口不同（${ports}）。${ANNOUNCE_HOST}`,
+  'announces-loopback': (host) => `节点通告的是 ${host}，而对其他容器来说，这个地址是它们自己。请不要通告地址，或通告宿主机的地址以及只为这台服务器发布的端口，集群中还包括总线端口。`,
   'announces-nobody': (address) => `它通告的是 ${address}，其他节点在那里找不到它。请通告它监听的地址和端口，或已发布的地址和端口。`,
   'binds-loopback': (host) => `节点只监听 ${host}，别人都访问不到。请绑定它通告的地址，或 0.0.0.0。`,
   'binds-foreign': (host) => `服务器绑定的 ${host} 不是其容器的地址，因此无法启动。请绑定 0.0.0.0。`,
@@ -95,8 +97,8 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'no-interpreter': (path) => `${path} 不以 #! 开头，容器会因“exec format error”而结束。请把 #!/bin/sh 写在第一行。`,
   'http-probe': (port) => `探针用 HTTP 访问端口 ${port}，而服务器不支持 HTTP，因此永远不会通过。请使用 exec 或 tcpSocket。`,
   'slots-uncovered': (count) => `16384 个槽中有 ${count} 个没有归属。请运行 slotscope trib fix。`,
-  'slots-failed': (count) => `${count} 个槽属于已故障的主节点。请重新启动它，或让副本接管。`,
-  'inside-address': (address) => `重定向指向${address === '' ? '容器自己的地址' : ` ${address}`}。${FROM_INSIDE}如有需要，请把 cluster-announce-ip 设为宿主机的地址。`,
+  'slots-failed': (count) => `${count} 个槽属于已故障的主节点。请让副本接管，否则就重新启动它。`,
+  'inside-address': (address) => `重定向指向${address === '' ? '容器自己的地址' : ` ${address}`}。${FROM_INSIDE}如有需要，${ANNOUNCE_HOST}`,
   'sentinel-inside-address': (address) => `哨兵告诉客户端的地址是 ${address}。${FROM_INSIDE}`,
   'docker-desktop-name': (host) => `只有 Docker Desktop 自带 ${host} 这个名称。Linux 上需要 extra_hosts，宿主机上的客户端则需要在 hosts 文件中写入它。`,
   'open-to-all': (place) => `没有密码，能访问这台机器的人都可以连接。${setPassword(place)}`,
@@ -128,7 +130,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'taken-variables': (file) => `没有 .env，因此从 ${file} 读取了变量。Compose 不会读取该文件。`,
   'node-failing': () => '写入这份内容时，这些节点已故障或无法访问。',
   'keys-not-kept': (path) => `${path} 不在持久卷上，因此容器或 Pod 被替换后键会丢失。`,
-  'no-persistence': () => '没有任何数据保存到磁盘。主节点重启后为空，其副本也会随之清空。请设置 appendonly yes。',
+  'no-persistence': () => '没有任何数据保存到磁盘。主节点重启后为空，其副本也会随之清空。请设置 appendonly yes。为此每台服务器都需要单独的 dir，在容器中还须位于持久卷上。',
   'tiny-value': (setting) => `此值过小，无法正常工作（${setting}）。请检查单位：大小以字节计，超时以毫秒计。`,
   'over-memory-limit': (limit) => `maxmemory 超过容器内存限制（${limit}）的 80%，服务器可能在达到它之前就被终止。请提高限制，或调低 maxmemory。`,
   'no-maxmemory': (limit) => `容器有内存限制（${limit}），但服务器没有设置 maxmemory，键占满内存时它会被终止。请把 maxmemory 设得低于该限制。`,

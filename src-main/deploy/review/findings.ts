@@ -1,4 +1,4 @@
-import { PRECAUTIONS, precautionsOf } from './precautions.ts'
+import { PRECAUTIONS, precautionsOf, type Safety } from './precautions.ts'
 import type { ProblemCode, ReviewCode, ReviewFinding, UnjudgedCode, WarningCode } from './review-data.ts'
 import { unsetVariablesIn } from './unknown.ts'
 
@@ -6,7 +6,8 @@ type Wordings<Code extends string> = Readonly<Record<Code, (detail: string) => s
 
 const primaries = (count: string): string => (count === '1' ? '1 primary' : `${count} primaries`)
 /** @param place what replaces `requirepass`, if anything does */
-const setPassword = (place: string): string => `${place === '' ? 'Set requirepass' : `Give the user default a password in place of nopass (${place}), for requirepass has no effect here`}. Replicas then need masterauth, and sentinels "sentinel auth-pass".`
+const setPassword = (place: string): string => `${place === '' ? 'Set requirepass' : `Give the user default a password in place of nopass (${place}), for requirepass has no effect here`}. All servers then need it as masterauth, and sentinels as "sentinel auth-pass". Give it to the create command, health checks and clients too.`
+const ANNOUNCE_HOST = 'publish each node\'s port and bus port under numbers that no other node has. Set cluster-announce-port and cluster-announce-bus-port to these numbers, and cluster-announce-ip to an address of the host.'
 
 const PROBLEMS: Wordings<ProblemCode> = {
   'no-nodes': () => 'No Redis or Valkey server was found in these files.',
@@ -25,16 +26,16 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'crlf-script': (path) => `${path} has Windows line ends, with which Linux cannot run it. Save it with LF.`,
   'container-ends': () => 'The server goes into the background and nothing else keeps running, so the container ends at once. Set daemonize no, and start it without &.',
   'blocks-script': () => 'A server is started in the foreground, so the script never comes to the lines after it. Add & or daemonize yes.',
-  'cluster-off': () => 'Cluster mode is off. Set cluster-enabled yes.',
+  'cluster-off': () => 'Cluster mode is off. Set cluster-enabled yes, with a dir of its own for each node.',
   'bus-port-too-high': (port) => `The cluster bus would need port ${port}. Choose a port of 55535 or less, or set cluster-port.`,
   'bus-not-published': (port) => `The bus port ${port} is not published, but other nodes are sent to the host. Creating the cluster will wait for ever.`,
   'port-not-published': (port) => `Port ${port} is not published, but clients and replicas are sent to the host.`,
   'published-port-unused': (ports) => `Nothing listens on the port that is published (${ports}). Publish the server's port, or let it listen on this one.`,
-  'announced-port': (ports) => `The announced port is not the published one (${ports}). Set cluster-announce-port and cluster-announce-bus-port to the ports of the host.`,
+  'announced-port': (ports) => `The announced port is not the published one (${ports}). To correct it, ${ANNOUNCE_HOST}`,
   'same-port': (port) => `Port ${port} of the machine is taken twice, so the second node will not start.`,
   'same-address': (address) => `Several nodes have the address ${address}. Each needs its own.`,
-  'same-nodes-file': (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir or cluster-config-file.`,
-  'announces-loopback': (host) => `The node announces ${host}, which for every other container is that container itself. Announce an address of the host.`,
+  'same-nodes-file': (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir.`,
+  'announces-loopback': (host) => `The node announces ${host}, which for every other container is that container itself. Announce nothing, or an address of the host together with ports that are published for this server alone, in a cluster also the bus port.`,
   'announces-nobody': (address) => `It announces ${address}, where the others do not find it. Announce the address and port on which it listens, or those that are published.`,
   'binds-loopback': (host) => `The node listens only on ${host}, where nobody else reaches it. Bind the address that it announces, or 0.0.0.0.`,
   'binds-foreign': (host) => `The server binds ${host}, which is not an address of its container, so it will not start. Bind 0.0.0.0.`,
@@ -64,11 +65,11 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'too-few-replicas': (counts) => `min-replicas-to-write is greater than the number of replicas (${counts}), so the primary refuses all writes.`,
   'http-probe': (port) => `A probe asks port ${port} by HTTP, which the server does not speak, so it will never pass. Use exec or tcpSocket.`,
   'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. Run slotscope trib fix.`,
-  'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Start it again, or let a replica take over.`,
+  'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Let a replica take over, or else start it again.`,
 }
 
 const WARNINGS: Wordings<WarningCode> = {
-  'inside-address': (address) => `Redirects name ${address || 'the container\'s own address'}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines. For those, set cluster-announce-ip to an address of the host.`,
+  'inside-address': (address) => `Redirects name ${address || 'the container\'s own address'}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines. For those, ${ANNOUNCE_HOST}`,
   'sentinel-inside-address': (address) => `Sentinel gives clients ${address}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines.`,
   'docker-desktop-name': (host) => `Only Docker Desktop knows ${host} by itself. On Linux it needs extra_hosts, and clients on the host need it in their hosts file.`,
   'open-to-all': (place) => `There is no password, and anybody who reaches the machine can connect. ${setPassword(place)}`,
@@ -92,7 +93,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'failing-command': (command) => `A script runs ${command} without a file, so it changes nothing. A variable may be misspelt.`,
   'state-not-kept': (path) => `${path} is not on a persistent volume, so a pod that is replaced has forgotten its cluster and its keys.`,
   'keys-not-kept': (path) => `${path} is not on a persistent volume, so the keys are gone when the container or pod is replaced.`,
-  'no-persistence': () => 'Nothing is saved to disk. A primary that restarts comes back empty, and its replicas copy that. Set appendonly yes.',
+  'no-persistence': () => 'Nothing is saved to disk. A primary that restarts comes back empty, and its replicas copy that. Set appendonly yes. Each server needs a dir of its own for that, in a container on a persistent volume.',
   'tiny-value': (setting) => `This is too small to work with (${setting}). Check its unit: sizes count in bytes, and timeouts in milliseconds.`,
   'over-memory-limit': (limit) => `maxmemory is more than 80% of the container's memory limit (${limit}), so the server may be killed before it gets there. Raise the limit, or lower maxmemory.`,
   'no-maxmemory': (limit) => `The container has a memory limit (${limit}) but the server has no maxmemory, so it is killed when its keys fill that. Set maxmemory below the limit.`,
@@ -140,8 +141,7 @@ const LEVELS = [['problem', PROBLEMS], ['warning', WARNINGS], ['unjudged', UNJUD
 
 /** Collects findings. The same one about several nodes becomes one. */
 export class Findings {
-  /** Whether all servers come back from a restart with their keys and roles. */
-  isRestartSafe = true
+  safety: Safety = { isRestartSafe: true, isAppendOnlySafe: true, hasFailover: false }
   readonly #found = new Map<string, { readonly code: ReviewCode; readonly detail: string; readonly names: Set<string> }>()
 
   add(code: ReviewCode, names: readonly string[], detail: string | number = ''): void {
@@ -178,7 +178,7 @@ export class Findings {
     const byCode = Map.groupBy(this.#found.values(), ({ code }) => code)
     return LEVELS.flatMap(([level, wordings]) => Object.keys(wordings).flatMap((code) => byCode.get(code as ReviewCode) ?? []).map(({ code, detail, names }) => {
       const shown = printable(detail)
-      const precautions = precautionsOf(code, this.isRestartSafe)
+      const precautions = precautionsOf(code, this.safety)
       const advice = (wordings as Wordings<ReviewCode>)[code](shown)
       return { code, detail: shown, names: [...names].map(printable), level, precautions, advice, text: [advice, ...precautions.map((each) => PRECAUTIONS[each])].join(' ') }
     }))

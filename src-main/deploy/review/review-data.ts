@@ -26,6 +26,7 @@ export type ReviewCode = ProblemCode | WarningCode | UnjudgedCode
 /** Steps without which following a finding's advice may lose keys. */
 export type Precaution =
   | 'append-only' | 'new-place' | 'other-settings' | 'first-sync' | 'present-primary' | 'new-cluster' | 'new-address' | 'same-names' | 'eviction' | 'other-version' | 'lost-primary' | 'restart'
+  | 'failover' | 'new-servers'
 
 export interface ReviewFinding {
   readonly code: ReviewCode

@@ -3,6 +3,7 @@ import type { DeployFile } from '../deploy-data.ts'
 import { announcedHost, checkCluster } from './checks/cluster.ts'
 import { checkExport } from './checks/exports.ts'
 import { checkReplication } from './checks/replication.ts'
+import { safetyOf } from './checks/safety.ts'
 import { checkServers } from './checks/servers.ts'
 import { Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from './deployment.ts'
 import { hasChecksum } from './export-checksum.ts'
@@ -56,13 +57,9 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
     const hints = chosen.filter(({ path, text }) => (CHART_VALUES.test(path) && SERVER_VALUES.test(text)) || [NAMES_SERVER, MAKES_CLUSTER, INSTALLS_CHART].some((pattern) => pattern.test(text)))
     deployment.findings.add(hints.length === 0 ? 'no-nodes' : 'no-server-found', hints.map(({ path }) => path))
   }
-  deployment.findings.isRestartSafe = deployment.servers.every(keepsKeys) && !deployment.findings.has('roles-not-kept', 'removes-data', 'named-after-container', 'same-data-file', 'same-volume-folder')
+  deployment.findings.safety = safetyOf(deployment)
   const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
   return { kind, nodes, shape: deployment.findings.has('cluster-off') ? cluster : shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
-}
-
-function keepsKeys({ isSentinel, isInContainer, dataFile }: Server): boolean {
-  return isSentinel || (dataFile !== undefined && (dataFile.isPersistent || !isInContainer))
 }
 
 function followWithinLimits(deployment: Deployment, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {

@@ -176,7 +176,7 @@ describe.each(ALL_REAL_KINDS)('advice for a primary and a replica of %s that hol
     const [one, two, follows] = [newFolder(), newFolder(), `replicaof 127.0.0.1 ${main}`]
 
     const sharing = filesWith(`dir ${shared}`, `dir ${shared}\n${follows}`)
-    expect(adviceOn(sharing)).toMatch(/its own dir.*--rdb FILE/)
+    expect(adviceOn(sharing)).toMatch(/its own dir.*--rdb NAME.rdb/)
     await running(sharing, async () => {
       await ask(main, 'set', 'a', 'kept')
       for (const [at, folder] of [one, two].entries()) await ask(ports[at]!, '--rdb', join(folder, 'dump.rdb'))

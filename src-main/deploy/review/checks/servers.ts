@@ -28,9 +28,9 @@ export function checkServers(deployment: Deployment): void {
   checkSharedFiles(deployment, 'snapshotFile', (same) => (same.some((loader) => !isOn(loader, 'appendonly') && same.some((writer) => writer !== loader && writesSnapshot(writer))) ? 'same-data-file' : undefined))
 }
 
-/** A replica writes the snapshot that its primary sends, also with `save ""`. */
-function writesSnapshot({ directives }: Server): boolean {
-  return directives.get('save')?.[0] !== '' || directives.has('replicaof')
+/** A replica writes the snapshot that its primary sends, also with `save ""`. Any node of a cluster may become one. */
+function writesSnapshot(server: Server): boolean {
+  return server.directives.get('save')?.[0] !== '' || server.directives.has('replicaof') || isClustered(server)
 }
 
 const LEAST_MAXMEMORY_BYTES = 1_000_000
