@@ -94,7 +94,7 @@ function textOf(bytes: Buffer): string {
 }
 
 function nodeText({ role, port, busPort, announced, published, slots }: ReviewedNode): string {
-  const parts = [role === 'cluster' ? '' : role === 'unknown' ? 'role unknown' : role, `port ${port || '?'}`, busPort === 0 ? '' : `bus ${busPort}`, `announces ${announced}`, published && `publishes ${published.join(' ') || 'nothing'}`, slots && `slots ${slots}`]
+  const parts = [role === 'cluster' ? '' : role === 'unknown' ? 'role unknown' : role, `port ${port || '?'}`, busPort === 0 ? '' : `bus ${busPort}`, `announces ${announced}`, published && `publishes ${published.map((each) => each || '?').join(' ') || 'nothing'}`, slots && `slots ${slots}`]
   return parts.filter(Boolean).join(', ')
 }
 

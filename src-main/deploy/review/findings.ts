@@ -15,7 +15,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'odd-blank': (line) => `Line ${line} has a no-break or full-width space, as text from web pages often does. Only a plain space separates words.`,
   'file-encoding': () => 'Redis and Valkey cannot read a file with a byte-order mark, in UTF-16, or with CR alone as its line end. Save it as plain UTF-8.',
   'refused-setting': (why) => `The server will not start: ${why}.`,
-  'missing-mount': (path) => `${path} is mounted but does not exist. Docker would make an empty folder in its place, and the server would not get the file.`,
+  'missing-mount': (path) => `${path} is mounted but does not exist. Docker would make an empty folder in its place, and the server would end or run without the file.`,
   'missing-copy': (path) => `The Dockerfile copies ${path}, which does not exist, so the image cannot be built.`,
   'no-such-file': (path) => `${path} will not be there when the server starts. Mount, copy or make it.`,
   'image-variable': (names) => `The image does not start without ${names}.`,
@@ -36,6 +36,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'same-address': (address) => `Several nodes have the address ${address}. Each needs its own.`,
   'same-nodes-file': (path) => `Several nodes keep their state in ${path}, so only the first will start. Give each its own dir.`,
   'announces-loopback': (host) => `The node announces ${host}, which for every other container is that container itself. Announce nothing, or an address of the host together with ports that are published for this server alone, in a cluster also the bus port.`,
+  'no-address': (why) => `The server will not start, or will not find the others or be found by them: ${why}.`,
   'announces-nobody': (address) => `It announces ${address}, where the others do not find it. Announce the address and port on which it listens, or those that are published.`,
   'binds-loopback': (host) => `The node listens only on ${host}, where nobody else reaches it. Bind the address that it announces, or 0.0.0.0.`,
   'binds-foreign': (host) => `The server binds ${host}, which is not an address of its container, so it will not start. Bind 0.0.0.0.`,
@@ -49,6 +50,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'too-few-primaries': (count) => `This would make ${primaries(count)}, and the command refuses fewer than 3. Add nodes, or ask for fewer replicas.`,
   'names-in-create': (host) => `The cluster is created with the name ${host}, but redis-cli takes only IP addresses there before Redis 7.`,
   'not-confirmed': () => 'The create command asks for "yes", and nobody can type it there. Add --cluster-yes.',
+  'member-twice': (address) => `The create command names ${address} twice, so it fails or leaves a node out. Name each node once.`,
   'meet-unreachable': (address) => `The create command tells all nodes to meet at ${address}, where they do not reach that node's bus. It will wait for ever.`,
   'unknown-primary': (address) => `The primary is said to be at ${address}, but no server of these files is reached there.`,
   'replica-cycle': () => 'These servers are replicas of each other, so none is a primary and all refuse writes. Remove replicaof from the one that has the keys.',
@@ -99,6 +101,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'no-maxmemory': (limit) => `The container has a memory limit (${limit}) but the server has no maxmemory, so it is killed when its keys fill that. Set maxmemory below the limit.`,
   'create-repeats': () => 'Once the nodes form a cluster, the create command fails, and it is tried again for ever. Create only if CLUSTER INFO shows no assigned slots, in a container that is not restarted.',
   'same-volume-folder': (folder) => `These volumes are all the folder ${folder}, so servers that use them may overwrite each other's files. Give each its own path.`,
+  'repeated-key': (line) => `Line ${line} repeats a key. kubectl takes the last value, and stricter tools refuse the file. Remove the earlier one.`,
   'old-compose': () => 'Only docker-compose 1 reads a file with its services at the top. Put them under "services:".',
   'no-masterauth-yet': () => 'There is a password but no masterauth. If this node becomes a replica, it cannot log in to its primary. Where the user default is off, it needs masteruser too.',
   'removes-data': (path) => `A script removes ${path} at the start, so the server may forget its keys or its cluster.`,
@@ -115,7 +118,7 @@ const WARNINGS: Wordings<WarningCode> = {
 }
 
 const UNJUDGED: Wordings<UnjudgedCode> = {
-  'missing-file': (path) => `${path} is not among the files that were read, so what it sets is not known. Open the whole folder. Of that, only files with usual endings such as .conf and .sh are read.`,
+  'missing-file': (path) => `${path} was not found among the files that were read, so what it sets is not known. If you opened only some files, open the whole folder. Of that, only files with usual endings such as .conf and .sh are read.`,
   'unset-variable': (name) => `The variable ${name} has no value in these files. Set it before you start, for example in .env.`,
   'unknown-value': (what) => `This is only known when it runs: ${what}.`,
   'unknown-setting': (setting) => `${setting} may belong to a module or to a newer server, and was not checked.`,
@@ -125,7 +128,7 @@ const UNJUDGED: Wordings<UnjudgedCode> = {
   'no-server-found': () => 'It seems to be about Redis or Valkey, but no server was found that it starts.',
   'elsewhere': (address) => `Whether a server is at ${address} cannot be told from these files.`,
   'which-machine': (port) => `These files all use port ${port}. That works only if each is for a machine of its own, which they do not say.`,
-  'unused-file': () => 'Nothing here starts a server with this file.',
+  'unused-file': () => 'The deployment that was reviewed starts no server with this file.',
   'other-deployment': () => 'This is another way to start servers. Review it by itself.',
   'template': () => 'This is a template. Review the files that are made from it, for a Helm chart the output of helm template.',
   'operator': (kind) => `An operator makes the servers of this ${kind}, and how is not known.`,
@@ -163,6 +166,10 @@ export class Findings {
 
   remove(code: ReviewCode): void {
     for (const [key, found] of this.#found) if (found.code === code) this.#found.delete(key)
+  }
+
+  removeProblems(): void {
+    for (const code of Object.keys(PROBLEMS)) this.remove(code as ProblemCode)
   }
 
   get size(): number {

@@ -53,16 +53,16 @@ const NEEDED: Readonly<Record<ReviewCode, readonly Precaution[]>> = {
   'tls-incomplete': CONNECTS, 'no-common-network': CONNECTS, 'service-without-pods': CONNECTS, 'ignored-password': CONNECTS, 'blocks-script': CONNECTS, 'container-ends': CONNECTS, 'no-replica': CONNECTS,
   'too-few-replicas': CONNECTS, 'http-probe': CONNECTS,
 
-  'same-port': MOVES, 'same-address': MOVES, 'outside-subnet': MOVES, 'announces-loopback': MOVES, 'announces-nobody': MOVES,
+  'same-port': MOVES, 'same-address': MOVES, 'outside-subnet': MOVES, 'announces-loopback': MOVES, 'no-address': MOVES, 'announces-nobody': MOVES,
   'bus-port-too-high': MOVES, 'announced-port': MOVES, 'inside-address': MOVES, 'addresses-not-kept': MOVES, 'port-not-published': MOVES, 'published-port-unused': MOVES, 'bus-not-published': MOVES,
 
   'sentinel-hostname': WATCHES, 'sentinel-file': WATCHES, 'quorum-too-high': WATCHES, 'same-sentinel-id': WATCHES, 'few-sentinels': WATCHES, 'monitors-nothing': WATCHES, 'shared-sentinel-file': WATCHES,
   'roles-not-kept': WATCHES,
 
   'cluster-off': CREATES, 'not-created': CREATES, 'old-state': CREATES, 'too-few-primaries': CREATES, 'few-primaries': CREATES, 'unknown-member': CREATES, 'names-in-create': CREATES, 'not-confirmed': CREATES,
-  'meet-unreachable': CREATES,
+  'member-twice': CREATES, 'meet-unreachable': CREATES,
 
-  'refused-compose': ['same-names', 'restart'], 'refused-manifest': ['same-names', 'restart'], 'old-compose': ['same-names', 'restart'],
+  'refused-compose': ['same-names', 'restart'], 'refused-manifest': ['same-names', 'restart'], 'repeated-key': [], 'old-compose': ['same-names', 'restart'],
   'over-memory-limit': ['eviction', 'restart'], 'no-maxmemory': ['eviction', 'restart'], 'replica-memory': ['eviction', 'restart'],
   'foreign-snapshot': ['other-version'], 'older-replica': ['other-version'], 'mixed-servers': ['other-version'], 'missing-program': ['other-version'],
   'slots-uncovered': ['lost-primary'], 'slots-failed': ['lost-primary'], 'open-slot': ['lost-primary'],

@@ -4,8 +4,8 @@
 export type ProblemCode =
   | 'no-nodes' | 'unreadable' | 'odd-blank' | 'file-encoding' | 'refused-setting' | 'missing-mount' | 'missing-copy' | 'no-such-file' | 'image-variable' | 'crlf-script' | 'container-ends' | 'blocks-script'
   | 'cluster-off' | 'same-port' | 'same-address' | 'same-nodes-file' | 'bus-port-too-high' | 'bus-not-published' | 'port-not-published' | 'published-port-unused' | 'announced-port'
-  | 'announces-loopback' | 'announces-nobody' | 'binds-loopback' | 'binds-foreign' | 'protected-mode' | 'no-common-network' | 'outside-subnet' | 'no-masterauth' | 'wrong-password'
-  | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'
+  | 'announces-loopback' | 'no-address' | 'announces-nobody' | 'binds-loopback' | 'binds-foreign' | 'protected-mode' | 'no-common-network' | 'outside-subnet' | 'no-masterauth' | 'wrong-password'
+  | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'member-twice' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'
   | 'tls-incomplete' | 'refused-compose' | 'refused-manifest' | 'service-without-pods' | 'slots-uncovered' | 'slots-failed' | 'read-only-data' | 'same-sentinel-id' | 'too-few-replicas' | 'http-probe'
   | 'missing-program' | 'fails-second-start' | 'create-ends-container' | 'no-interpreter' | 'foreign-snapshot' | 'replica-cycle' | 'no-masteruser'
 
@@ -13,7 +13,7 @@ export type WarningCode =
   | 'inside-address' | 'sentinel-inside-address' | 'docker-desktop-name' | 'open-to-all' | 'few-primaries' | 'not-created' | 'standalone' | 'spare-port' | 'probe-port' | 'ignored-variable'
   | 'taken-from' | 'taken-dockerfile' | 'made-by-script' | 'few-sentinels' | 'no-replica' | 'monitors-nothing' | 'shared-sentinel-file' | 'no-masterauth-after-failover'
   | 'same-data-file' | 'failing-command' | 'state-not-kept' | 'node-failing' | 'open-slot' | 'older-replica' | 'keys-not-kept' | 'removes-data' | 'old-state'
-  | 'no-persistence' | 'tiny-value' | 'over-memory-limit' | 'no-maxmemory' | 'create-repeats' | 'old-compose' | 'same-volume-folder' | 'no-masterauth-yet'
+  | 'no-persistence' | 'tiny-value' | 'over-memory-limit' | 'no-maxmemory' | 'create-repeats' | 'repeated-key' | 'old-compose' | 'same-volume-folder' | 'no-masterauth-yet'
   | 'ignored-password' | 'open-user' | 'mixed-servers' | 'named-after-container' | 'roles-not-kept' | 'addresses-not-kept' | 'replica-memory' | 'taken-variables'
 
 /** A part that the review did not understand, and so says nothing about. */
@@ -53,7 +53,7 @@ export interface ReviewedNode {
   readonly busPort: number
   /** The address that it gives to clients and other nodes; its host is `?` where only the running node will know it. */
   readonly announced: string
-  /** Ports of the host that lead to it; undefined unless it runs in a network of Docker. */
+  /** Ports of the host that lead to it, 0 for one that Docker chooses; undefined unless it runs in a network of Docker. */
   readonly published: readonly number[] | undefined
   readonly networks: readonly string[]
   /** The slots that a nodes.conf gives it, like `0-5460`. */

@@ -32,6 +32,8 @@ const ABOUT_SERVERS = /redis|valkey/i
 const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insight|exporter|commander))|(redis|valkey)-server|^kind:.*(redis|valkey)/im
 const CHART_VALUES = /values[^/]*\.ya?ml$/i
 const SERVER_VALUES = /redis|valkey|^(sentinel|replica|master|cluster):/im
+const TEMPLATE_NAME = /(^|[._-])(template|tmpl|tpl)([._-]|$)/i
+const EDITS_FILE = /^[^#]*(\b(sed|envsubst|yq)\b|>>)/
 const INSTALLS_CHART = /helm +(install|upgrade) .*(redis|valkey)/
 
 /** Says what these files would form, what is wrong with them, and what it could not judge. Runs nothing and connects nowhere. */
@@ -48,6 +50,7 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
   const cluster = checkCluster(deployment)
   const roles = checkReplication(deployment)
   reportLeftovers(deployment, chosen)
+  if (!deployment.isExport) reportTemplates(deployment, files)
   checkExport(deployment, files)
   for (const [name, image] of deployment.servers.length === 0 ? deployment.unseenImages : []) {
     deployment.findings.add('unknown-image', [name], image)
@@ -141,14 +144,24 @@ function reportLeftovers(deployment: Deployment, files: readonly DeployFile[]): 
   const { used, findings } = deployment
   const dockerfiles = serverDockerfiles(deployment).map(({ path }) => shownPath(path))
   for (const file of files.filter(({ path }) => !used.has(path))) {
-    // A script that was set aside may be the one that creates the cluster.
-    if (isScript(file) && makesCluster(file)) findings.remove('not-created')
+    // A script that was set aside may be the one that creates the cluster, unless it has servers of its own.
+    if (isScript(file) && makesCluster(file) && !STARTS_SERVER.test(file.text)) findings.remove('not-created')
     const isAboutServers = ABOUT_SERVERS.test(file.path + file.text)
     if (isHelmTemplate(file) ? isAboutServers && /\.ya?ml$/.test(file.path) : isServerConf(file) && isTemplate(file) && deployment.servers.length === 0) findings.add('template', [file.path.replace(/\/templates\/.*/, '')])
     else if (isServerConf(file)) findings.add('unused-file', [file.path])
     else if (((isCompose(file) || isManifest(file)) && NAMES_SERVER.test(file.text)) || dockerfiles.includes(file.path) || ((isScript(file) || file.path.endsWith('.service')) && startsServers(file))) findings.add('other-deployment', [file.path])
     else if (isScript(file) && makesCluster(file) && deployment.creations.length + deployment.roleCommands.length === 0) findings.add('other-deployment', [file.path])
   }
+}
+
+/** Compose and Kubernetes never get a file that a script fills in or extends first, so what is wrong with it need not be wrong with the result. */
+function reportTemplates({ used, findings }: Deployment, files: readonly DeployFile[]): void {
+  const edits = files.filter(isScript).flatMap(({ text }) => text.split('\n')).filter((line) => EDITS_FILE.test(line))
+  const isEdited = (name: string): boolean => edits.some((line) => line.split(/[\s"'<>|;/]+/).includes(name))
+  const templates = files.filter((file) => used.has(file.path) && (isCompose(file) ? TEMPLATE_NAME.test(posix.basename(file.path)) || isEdited(posix.basename(file.path)) : isManifest(file) && isEdited(posix.basename(file.path))))
+  if (templates.length === 0) return
+  findings.removeProblems()
+  findings.add('template', templates.map(({ path }) => path))
 }
 
 /** Servers that one container, script or file starts are told apart by their ports. */

@@ -46,7 +46,7 @@
           {#if hasRoles}<td>{text.roles[node.role]}</td>{/if}
           <td>{node.port || '?'}{node.busPort === 0 ? '' : `, ${node.busPort}`}</td>
           <td>{node.announced}</td>
-          {#if hasContainers}<td>{node.published?.join(', ') || '–'}</td>{/if}
+          {#if hasContainers}<td>{node.published?.map((port) => port || '?').join(', ') || '–'}</td>{/if}
           {#if hasSlots}<td>{node.slots || '–'}</td>{/if}
         </tr>
       {/each}

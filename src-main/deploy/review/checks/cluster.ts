@@ -6,7 +6,7 @@ import type { Review, ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
-import { isAddressOf, isOwnMachine, reach, serverAt, sharesNetwork, splitAddress } from './reach.ts'
+import { isAddressOf, isOwnMachine, mayBeOwnAddress, reach, serverAt, sharesNetwork, splitAddress } from './reach.ts'
 import { checkReplicaMemory, checkVersions } from './snapshots.ts'
 
 /** Looks for what keeps the nodes of a cluster from meeting, or clients from following its redirects. @returns the cluster that would form */
@@ -87,6 +87,8 @@ function checkNode(deployment: Deployment, node: Server, nodes: readonly Server[
   if (node.directives.has('replicaof')) findings.add('refused-setting', [name], 'replicaof: not allowed in cluster mode')
   if (place.kind === 'pod' && stateFile?.isPersistent === false) findings.add('state-not-kept', [name], valueOf(node, 'cluster-config-file') ?? 'nodes.conf')
   if (place.kind === 'host') return
+  // With its own address and ports it needs nothing published. That the address is not known has been reported.
+  if (mayBeOwnAddress(deployment, node, ip) && Object.is(announcedPort, port) && Object.is(announcedBusPort, busPort)) return
   if (isOwnMachine(ip) && nodes.some((other) => other.place !== place)) return findings.add('announces-loopback', [name], ip)
   const isInside = !goesByHost(node) || isOwnMachine(ip)
   if (isInside && announcedBusPort !== busPort && announcedBusPort + busPort > 0) return findings.add('announces-nobody', [name], `${ip || place.ip}:${announcedBusPort}`)
@@ -98,6 +100,8 @@ function checkNode(deployment: Deployment, node: Server, nodes: readonly Server[
 
 /** An address that a server gives for itself must lead to it. */
 export function checkAnnounced(deployment: Deployment, server: Server, address: string): void {
+  const { host, port } = splitAddress(address)
+  if (mayBeOwnAddress(deployment, server, host) && portsOf(server).clientPorts.includes(port)) return
   const found = serverAt(deployment, server, address, 'announces-nobody')
   if (found !== undefined && found !== server) deployment.findings.add('announces-nobody', [server.name], address)
 }
@@ -134,14 +138,14 @@ function checkCreation(deployment: Deployment, creation: Creation): Review['shap
     if (login !== undefined && accepts(node, NO_LOGIN) !== true) checkLogin(deployment, by, login, node, '--cluster create -a')
   }
   const twice = members.find((member, at) => members.indexOf(member) !== at && !isUnknown(member))
-  if (twice !== undefined) findings.add('same-address', [by], twice)
+  if (twice !== undefined) findings.add('member-twice', [by], twice)
   if (nodes[0] !== undefined) checkMeeting(deployment, creation, nodes[0], nodes.filter((each) => each !== undefined))
   const isCounted = members.length > 0 && members.every((member) => !isUnknown(member) || !Number.isNaN(splitAddress(member).port)) && !(members.length === 1 && isUnknown(members[0]!))
   const count = isCounted ? members.length : servers.filter(isClustered).length
   if (Number.isNaN(replicasEach) || members.length === 0) return void findings.addUnknown(by, '--cluster create')
   const primaries = Math.floor(count / (1 + replicasEach))
   if (primaries < 3 && isCounted) findings.add(creation.needsThree ? 'too-few-primaries' : 'few-primaries', [], primaries)
-  return count === 0 ? undefined : { primaries, replicas: count - primaries }
+  return count === 0 || twice !== undefined ? undefined : { primaries, replicas: count - primaries }
 }
 
 /** The create command tells every other node to meet the first, at the address by which it knows the first itself. */

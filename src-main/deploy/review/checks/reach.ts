@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { isLoopback } from '../../../explorer/address.ts'
 import { type Deployment, isStandIn, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
-import { isUnknown } from '../unknown.ts'
+import { isUnknown, unsetVariablesIn } from '../unknown.ts'
 
 /** `nobody` if the files show that no server is there, `unknown` if they don't tell. */
 export type Reached = Server | 'nobody' | 'unknown'
@@ -41,6 +41,11 @@ export function boundHosts({ directives }: Server): string[] {
 export function machineOf(server: Server): string {
   const announced = valueOf(server, 'cluster-announce-ip') ?? valueOf(server, 'replica-announce-ip') ?? server.sentinelLines.find(([option]) => option === 'announce-ip')?.[1]
   return boundHosts(server).find((host) => !isLoopback(host)) ?? announced ?? (boundHosts(server).length === server.directives.get('bind')?.length ? boundHosts(server)[0] : undefined) ?? ''
+}
+
+/** An address that is not known may be the server's own, unless it is a variable of the user's that servers in other places get too. */
+export function mayBeOwnAddress({ servers }: Deployment, { place }: Server, host: string): boolean {
+  return isUnknown(host) && !(unsetVariablesIn(host).length > 0 && servers.some((other) => other.place !== place && machineOf(other) === host))
 }
 
 export function answersAt(server: Server, port: number, usesTls: boolean): boolean {

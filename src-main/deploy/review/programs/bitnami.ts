@@ -105,6 +105,7 @@ function clusterOptions(variables: BitnamiVariables): Option[] {
 
 function replicaOptions(variables: BitnamiVariables): Option[] {
   const mode = variables.get('REPLICATION_MODE') ?? ''
+  if (/^(master|primary)$/.test(mode)) return [['masterauth', variables.get('PASSWORD')]]
   const login: Option[] = [['masterauth', variables.get('MASTER_PASSWORD')], ['masteruser', variables.get('MASTER_USER')]]
   if (!/^(slave|replica)$/.test(mode) && !isUnknown(mode)) return login
   variables.require('MASTER_PASSWORD')

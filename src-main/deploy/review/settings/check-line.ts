@@ -73,11 +73,19 @@ function unknownName(name: string, words: readonly string[], { version, hasModul
   return mayBeOfModule || isNewerThanKnown(version) ? NOT_KNOWN : 'there is no such setting'
 }
 
+function checksAddress(name: string, version: ServerVersion | undefined): boolean {
+  return name === 'cluster-announce-ip' && version?.server === 'redis' && !isBefore(version, 808)
+}
+
+/** Whether the server may start in spite of this refusal, and fail only when the address is used. */
+export function failsLater(name: string, refusal: string, version: ServerVersion | undefined): boolean {
+  return refusal.endsWith(' is no address') && name !== 'bind' && !checksAddress(name, version)
+}
+
 /** The parser takes any text for an address. The server fails later, or since Redis 8.8 at once. */
 function refusalOfAddress(name: string, words: readonly string[], version: ServerVersion | undefined): string | undefined {
   if (!ADDRESS.test(name)) return undefined
-  const isStrict = name === 'cluster-announce-ip' && version?.server === 'redis' && !isBefore(version, 808)
   const hosts = name === 'bind' ? words.flatMap((word) => word.split(' ')) : words.slice(0, 1)
-  const odd = hosts.find((host) => !/^[-\w.:*%]*$/.test(host) || /^[\w.-]+:\d+$/.test(host) || (isStrict && host.includes('_')))
+  const odd = hosts.find((host) => !/^[-\w.:*%]*$/.test(host) || /^[\w.-]+:\d+$/.test(host) || (checksAddress(name, version) && host.includes('_')))
   return odd === undefined ? undefined : `${odd} is no address`
 }

@@ -8,7 +8,7 @@ import type { Findings } from '../findings.ts'
 import { OpenedFiles, shownPath } from '../opened-files.ts'
 import { isUnknown, PERHAPS, unknown } from '../unknown.ts'
 import { reportRepeatedUsers, userLinesIn } from './acl-users.ts'
-import { type Line, type LineReader, NOT_KNOWN, refusalOf } from './check-line.ts'
+import { failsLater, type Line, type LineReader, NOT_KNOWN, refusalOf } from './check-line.ts'
 import { isBefore, versionText } from './versions.ts'
 
 const MOST_INCLUDES = 50
@@ -148,7 +148,7 @@ function checkedDirectives(lines: readonly Line[], start: Start): Settings['dire
     const refusal = refusalOf(written, words, reader)
     if (refusal === NOT_KNOWN && /^(rename-command|loadmodule)$/.test(name)) start.findings.add('unread-part', [line.source], `${name} ${words[0]}`)
     else if (refusal === NOT_KNOWN) start.findings.add('unknown-setting', [line.source], written)
-    else if (refusal !== undefined) start.findings.add('refused-setting', [line.source], `${placeOf(line)}: ${refusal}`)
+    else if (refusal !== undefined) start.findings.add(failsLater(written, refusal, start.version) ? 'no-address' : 'refused-setting', [line.source], `${placeOf(line)}: ${refusal}`)
     // The words before a comment say what was meant, which keeps one mistake from looking like several.
     const end = refusal === undefined ? -1 : line.words.findIndex((word) => word.startsWith('#'))
     const values = valuesOf(end === -1 ? line : { ...line, words: line.words.slice(0, end) }, name, start, 1)

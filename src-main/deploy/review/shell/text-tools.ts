@@ -35,6 +35,8 @@ export function inputOf({ files, scope, input }: Pick<Call, 'files' | 'scope' | 
 const echo: Program = (call) => {
   const flags = /^-[neE]+$/.test(call.args[0] ?? '') ? call.args[0]! : ''
   const text = call.args.slice(flags === '' ? 0 : 1).join(' ')
+  // That of bash doesn't read \n without -e, but the script may be given to sh all the same.
+  if (!/[eE]/.test(flags) && text.includes('\\n') && /^#!.*bash/.test(call.files.read(posix.resolve(call.scope.folder, call.scope.scriptPath))?.text ?? '')) return printUnknown(call)
   // The echo of Debian's sh reads \n without -e, and that is what scripts that write it rely on.
   return print(call, (flags.includes('e') || text.includes('\\n') ? unescaped(text) : text) + (flags.includes('n') ? '' : '\n'))
 }

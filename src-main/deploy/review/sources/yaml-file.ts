@@ -15,7 +15,11 @@ export function documentsOf({ path, text }: DeployFile, findings: Findings, ownT
   if (/^```/m.test(text)) return void findings.add('unreadable', [path], 'a line of ``` from Markdown is in it')
   try {
     const documents = parseAllDocuments(text.replace(/\r(?!\n)/g, '\n'), { merge: true, logLevel: 'silent', customTags: (tags) => [...ownTags, ...tags] })
-    const error = documents.flatMap(({ errors }) => errors)[0]
+    const errors = documents.flatMap((document) => document.errors)
+    // Compose refuses a repeated key, and kubectl takes the last.
+    const repeats = errors.filter(({ code }) => code === 'DUPLICATE_KEY' && ownTags === KUBECTL_TAGS)
+    for (const { linePos } of repeats) findings.add('repeated-key', [path], linePos?.[0].line)
+    const error = errors.find((each) => !repeats.includes(each))
     if (error !== undefined) throw error
     // A value that contains itself is refused here, and not wherever it is first walked.
     return documents.map((document) => JSON.parse(JSON.stringify(document.toJS({ maxAliasCount: 5000 }) ?? null)) as unknown).filter((document) => document !== null)
