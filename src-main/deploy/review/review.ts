@@ -32,6 +32,7 @@ const ABOUT_SERVERS = /redis|valkey/i
 const NAMES_SERVER = /image["']?:[ \t\r\n]*[^ \n]*(redis|valkey)(?![^ \n]*(insight|exporter|commander))|(redis|valkey)-server|^kind:.*(redis|valkey)/im
 const CHART_VALUES = /values[^/]*\.ya?ml$/i
 const SERVER_VALUES = /redis|valkey|^(sentinel|replica|master|cluster):/im
+const RUNS_OWN_SERVER = /^[ \t]*(redis|valkey)-server /m
 const TEMPLATE_NAME = /(^|[._-])(template|tmpl|tpl)([._-]|$)/i
 const EDITS_FILE = /^[^#]*(\b(sed|envsubst|yq)\b|>>)/
 const INSTALLS_CHART = /helm +(install|upgrade) .*(redis|valkey)/
@@ -145,7 +146,7 @@ function reportLeftovers(deployment: Deployment, files: readonly DeployFile[]): 
   const dockerfiles = serverDockerfiles(deployment).map(({ path }) => shownPath(path))
   for (const file of files.filter(({ path }) => !used.has(path))) {
     // A script that was set aside may be the one that creates the cluster, unless it has servers of its own.
-    if (isScript(file) && makesCluster(file) && !STARTS_SERVER.test(file.text)) findings.remove('not-created')
+    if (isScript(file) && makesCluster(file) && !RUNS_OWN_SERVER.test(file.text)) findings.remove('not-created')
     const isAboutServers = ABOUT_SERVERS.test(file.path + file.text)
     if (isHelmTemplate(file) ? isAboutServers && /\.ya?ml$/.test(file.path) : isServerConf(file) && isTemplate(file) && deployment.servers.length === 0) findings.add('template', [file.path.replace(/\/templates\/.*/, '')])
     else if (isServerConf(file)) findings.add('unused-file', [file.path])
@@ -157,7 +158,7 @@ function reportLeftovers(deployment: Deployment, files: readonly DeployFile[]): 
 /** Compose and Kubernetes never get a file that a script fills in or extends first, so what is wrong with it need not be wrong with the result. */
 function reportTemplates({ used, findings }: Deployment, files: readonly DeployFile[]): void {
   const edits = files.filter(isScript).flatMap(({ text }) => text.split('\n')).filter((line) => EDITS_FILE.test(line))
-  const isEdited = (name: string): boolean => edits.some((line) => line.split(/[\s"'<>|;/]+/).includes(name))
+  const isEdited = (name: string): boolean => edits.some((line) => line.split(/[ \t-\r"'<>|;/]+/).includes(name))
   const templates = files.filter((file) => used.has(file.path) && (isCompose(file) ? TEMPLATE_NAME.test(posix.basename(file.path)) || isEdited(posix.basename(file.path)) : isManifest(file) && isEdited(posix.basename(file.path))))
   if (templates.length === 0) return
   findings.removeProblems()

@@ -40,6 +40,7 @@ it('gives Bitnami\'s primary its own password as masterauth', () => {
 
 it('misses the create command beside a script that creates a cluster of its own servers', () => {
   expect(found({ ...nodes(''), 'local.sh': 'redis-server --port 7000 &\nredis-cli --cluster create 127.0.0.1:7000' })).toContain('not-created')
+  expect(found({ ...nodes(''), 'local.sh': 'docker run --net host redis redis-cli --cluster create a:6379' })).not.toContain('not-created')
 })
 
 it('names no shape for a create command with one node twice', () => {
