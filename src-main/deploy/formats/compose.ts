@@ -6,6 +6,7 @@ import type { PlannedNode } from '../placement.ts'
 import { cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../scripts/node-scripts.ts'
 import { restartScript } from '../scripts/restart-script.ts'
 import { secretNames } from '../scripts/secrets-script.ts'
+import { identityOf } from '../scripts/sync-user.ts'
 import { asOptions, confText, IMAGE_UID, portLines, protectedModeLine, yamlText } from './common-text.ts'
 import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
 
@@ -54,7 +55,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
       `docker compose exec -T "node-$port" sh ${SCRIPTS}/pre-stop.sh "127.0.0.1:$port"`,
       'docker compose up -d --no-deps --force-recreate "node-$port"',
     ]),
-    ...inFolder('scripts', [cliScript('"$ANNOUNCE_IP"', own[0]!.port), startNodeScript(THROUGH_ENTRYPOINT), probeScript(), ...machineScripts(deployment, SECRETS, addressOf)]),
+    ...inFolder('scripts', [cliScript('"$ANNOUNCE_IP"', own[0]!.port), startNodeScript(identityOf(deployment), THROUGH_ENTRYPOINT), probeScript(), ...machineScripts(deployment, SECRETS, addressOf)]),
   ]
 }
 

@@ -5,6 +5,7 @@ import type { PlannedNode } from '../placement.ts'
 import { cliScript, startNodeScript } from '../scripts/node-scripts.ts'
 import { restartScript } from '../scripts/restart-script.ts'
 import { clusterScript } from '../scripts/script.ts'
+import { identityOf } from '../scripts/sync-user.ts'
 import { confText, hostNodeLines } from './common-text.ts'
 import { hostAddress, machineFiles, machineScripts } from './machines.ts'
 
@@ -35,7 +36,8 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
     stopScript(own),
     restartScript(deployment, own, (script) => `./${script}`, [`./pre-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
     cliScript(host, port),
-    startNodeScript(),
+    // On one machine, two exports may differ in nothing but their folder.
+    startNodeScript(deployment.hosts.length > 1 ? identityOf(deployment) : `$(pwd -P | cksum | cut -d ' ' -f 1)`),
     ...machineScripts(deployment, '$HERE/secrets', hostAddress),
   ]
 }

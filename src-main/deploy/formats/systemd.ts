@@ -6,6 +6,7 @@ import { cliScript, startNodeScript } from '../scripts/node-scripts.ts'
 import { restartScript } from '../scripts/restart-script.ts'
 import { script } from '../scripts/script.ts'
 import { secretNames } from '../scripts/secrets-script.ts'
+import { identityOf } from '../scripts/sync-user.ts'
 import { confText, hostNodeLines } from './common-text.ts'
 import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.ts'
 
@@ -71,7 +72,7 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
       // The unit stops its node even if no replica took over, so the script asks first.
       restartScript(deployment, own, (script) => `./${script}`, [`./pre-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
       cliScript(host, port),
-      startNodeScript(),
+      startNodeScript(identityOf(deployment)),
       ...machineScripts(deployment, secrets, hostAddress),
     ]),
   ]

@@ -11,6 +11,7 @@ export function rangeWords({ slotRanges }: Pick<PlannedNode, 'slotRanges'>): str
 export function createScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
   const primaries = nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
   const replicas = nodes.filter(({ primaryIndex }) => primaryIndex !== undefined)
+  const sizeOf = (primary: number): number => 1 + replicas.filter(({ primaryIndex }) => primaryIndex === primary).length
   return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots,\nand a node that has lost its files becomes a replica in its shard. It joins no node of another cluster.', `NODES="${nodes.map(addressOf).join(' ')}"
 FIRST="${addressOf(nodes[0]!)}"
 NEW_REPLICAS=
@@ -21,6 +22,7 @@ ${REPLACE_LOST_PRIMARY}
 for node in $NODES; do
   check_node "$node"
   wait_for "$node answers" answers "$node"
+  check_node "$node"
 done
 check_one_cluster
 
@@ -29,13 +31,14 @@ ${primaries.map((node) => `  serve "${addressOf(node)}" ${node.index + 1} ${rang
 fi
 
 for node in $NODES; do [ "$node" = "$FIRST" ] || must "$node" cluster meet "\${FIRST%:*}" "\${FIRST##*:}"; done
-IDS=$(for node in $NODES; do ask "$node" cluster myid; done)
+IDS=$(for node in $NODES; do id_of "$node" || fail "$node does not answer."; done)
 for node in $NODES; do wait_for "$node knows all nodes" knows_all "$node"; done
-for node in $NODES; do has_place "$node" || replace_lost_primary "$IDS" $NODES || exit 1; done
-${primaries.map((node) => `rejoin ${[node, ...replicas.filter(({ primaryIndex }) => primaryIndex === node.index)].map((each) => `"${addressOf(each)}"`).join(' ')}\n`).join('')}${replicas.map((node) => `follow "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
+for node in $NODES; do ! is_free "$node" || replace_lost_primary "$IDS" $NODES || exit 1; done
+SHARD_IDS=$(for node in $NODES; do shard_of "$node" || fail "$node does not answer."; done)
+${primaries.map((node) => `rejoin ${sizeOf(node.index)} ${[node, ...replicas.filter(({ primaryIndex }) => primaryIndex === node.index)].map((each) => `"${addressOf(each)}"`).join(' ')}\n`).join('')}${replicas.map((node) => `follow ${sizeOf(node.primaryIndex!)} "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
   for id in $NEW_REPLICAS; do wait_for "$node knows all replicas" knows_replica "$node" "$id"; done
 done
-sh "$HERE/wait-ready.sh"
+${primaries.map((node) => `check_size ${sizeOf(node.index)} "${addressOf(node)}"\n`).join('')}sh "$HERE/wait-ready.sh"
 `)
 }
 
@@ -43,6 +46,7 @@ export function waitReadyScript(nodes: readonly PlannedNode[], addressOf: Addres
   return clusterScript('wait-ready.sh', 'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).', `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
   check_node "$node"
   wait_for "$node is ready" is_ready "$node"
+  check_node "$node"
   same_cluster "${addressOf(nodes[0]!)}" "$node" || fail "$node and ${addressOf(nodes[0]!)} are in different clusters."
 done
 echo "The cluster is ready at ${addressOf(nodes[0]!)}."
@@ -52,7 +56,9 @@ echo "The cluster is ready at ${addressOf(nodes[0]!)}."
 const FUNCTIONS = `info() { field "$1" "$2" cluster info; }
 answers() { ask "$1" ping | grep -qx PONG; }
 knows_all() (known=$(ask "$1" cluster nodes | grep -v noaddr); for id in $IDS; do has "$known" "$id .*" || exit 1; done)
-has_place() { serves_slots "$1" || is_replica "$1"; }
+# shard_of NODE: the id of its primary, or its own.
+shard_of() (line=$(own_line "$1") && echo "$line" | awk '{ print ($4 == "-" ? $1 : $4) }')
+size_of() { echo "$SHARD_IDS" | grep -cx "$1" || :; }
 knows_replica() { ask "$1" cluster nodes | grep -q "^$2 .*slave"; }
 all_alone() { for each in $NODES; do [ "$(info "$each" cluster_known_nodes)" = 1 ] || return 1; done; }
 
@@ -63,22 +69,43 @@ serve() {
   serves_slots "$node" || add_slots "$node" "$@"
 }
 
-# follow NODE PRIMARY. A node that has slots or a primary stays as it is.
-follow() {
-  if has_place "$1"; then return; fi
-  must "$1" cluster replicate "$(ask "$2" cluster nodes | awk '$3 ~ /myself/ { print ($4 == "-" ? $1 : $4) }')"
-  NEW_REPLICAS="$NEW_REPLICAS $(ask "$1" cluster myid)"
+# smallest_shard NODE: the id of its primary. It fails on several machines, where the choice must keep a shard's nodes apart.
+smallest_shard() {
+  for each in $NODES; do [ "\${each%:*}" = "\${1%:*}" ] || return 1; done
+  for each in $NODES; do ! serves_slots "$each" || { id=$(id_of "$each") && echo "$(size_of "$id") $id"; }; done | sort -n | awk 'NR == 1 { print $2 }' | grep .
 }
 
-# rejoin NODE REPLICA...: a shard's first primary that has come back empty follows the replica that took over.
+# follow SIZE NODE MATE. A node that has slots or a primary stays as it is.
+# An earlier export with fewer replicas gave the ports to other shards, so the planned shard may have its SIZE already.
+follow() {
+  is_free "$2" || return 0
+  own=$(id_of "$2") && shard=$(shard_of "$3") || fail "$2 or $3 does not answer."
+  [ "$(size_of "$shard")" -lt "$1" ] || shard=$(smallest_shard "$2") ||
+    fail "The shard of $3 has its $1 nodes already, so the shards are not those of this export. Give $2 a primary on another machine with CLUSTER REPLICATE, and run this again."
+  must "$2" cluster replicate "$shard"
+  NEW_REPLICAS="$NEW_REPLICAS $own" SHARD_IDS=$(echo "$SHARD_IDS" | sed "s/$own/$shard/")
+}
+
+# check_size SIZE NODE. Replicas may have been moved on purpose, so only a run that has added some fails.
+check_size() {
+  shard=$(shard_of "$2") || fail "$2 does not answer."
+  # The shard may have failed over since it was counted.
+  [ "$(size_of "$shard")" != "$1" ] || return 0
+  SHARD_IDS=$(for each in $NODES; do shard_of "$each" || fail "$each does not answer."; done)
+  [ "$(size_of "$shard")" != "$1" ] || return 0
+  echo "The shard of $2 has $(size_of "$shard") nodes, and this export plans $1. Move replicas with CLUSTER REPLICATE." >&2
+  [ -z "$NEW_REPLICAS" ] || exit 1
+}
+
+# rejoin SIZE NODE REPLICA...: a shard's first primary that has come back empty follows the replica that took over.
 rejoin() {
-  first=$1; shift
-  for mate in "$@"; do ! serves_slots "$mate" || follow "$first" "$mate"; done
+  size=$1 first=$2; shift 2
+  for mate in "$@"; do ! serves_slots "$mate" || follow "$size" "$first" "$mate"; done
 }
 `
 
 /** CLUSTER MEET merges two clusters, and the node that loses a slot deletes its keys. A node that has met nobody may have slots from a run that was cut short. */
-const CHECK_ONE_CLUSTER = `is_new() { [ "$(ids_of "$1" | grep -c .)" = 1 ] && [ "$(info "$1" cluster_slots_assigned)" != 16384 ] && ! ask "$1" info keyspace | grep -q '^db[0-9]'; }
+const CHECK_ONE_CLUSTER = `is_new() { [ "$(ids_of "$1" | grep -c .)" = 1 ] && [ "$(info "$1" cluster_slots_assigned)" -lt 16384 ] && [ "$(ask "$1" info keyspace | grep .)" = '# Keyspace' ]; }
 refuse_to_join() { fail "$* Nothing was changed. Stop the other server, or export with other addresses or another --first-port. If you are sure that all are nodes of this cluster, join them yourself with CLUSTER MEET."; }
 
 # Each node is new, or in one cluster with the others. That cluster has a node on the first machine, or has lost as many nodes as are new.

@@ -1,16 +1,20 @@
 import type { DeployFile } from '../deploy-data.ts'
 import { HELD_SYNC_SECONDS } from './recovery-scripts.ts'
 import { clusterScript } from './script.ts'
+import { useSyncUser } from './sync-user.ts'
 
 /** The official images' entrypoint loads the modules that come with Redis 8. */
 export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules that the image has.
 ! command -v docker-entrypoint.sh >/dev/null || set -- docker-entrypoint.sh "$@"
 `
 
-/** @param first lines that run just before the server */
-export function startNodeScript(first = ''): DeployFile {
+/**
+ * @param identity of the export, as a word of the shell
+ * @param first lines that run just before the server
+ */
+export function startNodeScript(identity: string, first = ''): DeployFile {
   return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`sh "$HERE/before-start.sh" "$@"
-SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null 2>&1 &
+${useSyncUser(identity)}SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null 2>&1 &
 # With a validity factor other than 0, a replica stands for election only after a sync. The priority tells the other scripts.
 if has_old_keys "$(setting dir "$@")"; then set -- "$@" --cluster-replica-validity-factor 10 --replica-priority 0; fi
 set -- "$@" --repl-diskless-sync-delay ${HELD_SYNC_SECONDS}
@@ -42,6 +46,11 @@ esac
 `)
 }
 
+/** For how long no slot must have moved before a failover. */
+const QUIET_SECONDS = 2
+/** The exit code of a failover that has happened, and has said what is wrong. */
+const SLOT_LEFT_OPEN = 3
+
 /** The primary is `$self`. */
 const FAIL_OVER = `# Offsets can be compared only under the same replication id.
 has_all_writes() (
@@ -55,20 +64,38 @@ unpause() { ask "$self" client unpause >/dev/null; }
 # It can do without votes once the primary takes no writes and all earlier ones have arrived.
 take_over() {
   [ "$(ask "$self" client pause 20000 write)" = OK ] || return 1
-  within 3 has_all_writes "$1" "$(field "$self" master_repl_offset info replication)" || { unpause; return 1; }
+  within 3 has_all_writes "$1" "$(field "$self" master_repl_offset info replication)" && keeps_slots "$1" || { unpause; return 1; }
   ask "$1" cluster failover takeover >/dev/null
   within 10 is_replica "$self"
 }
 
 # A replica of Redis doesn't know which slots are being moved. As a primary it would not send clients on to the keys that have left.
-knows_open_slots() { [ "$(open_slots "$self")" = "$(open_slots "$1")" ]; }
+knows_open_slots() (own=$(open_slots "$self") && other=$(open_slots "$1") && [ "$own" = "$other" ])
+follows_reshards() { ask "$1" info server | grep -Eq '^valkey_version:([89]|[1-9][0-9])'; }
+slot_map() { ask "$self" cluster nodes | awk '$2 ~ /@/ && NF > 8' | cut -d ' ' -f 9- | sort | grep .; }
+# Between two slots of a reshard none is open, so the slots must also be where they were in $map.
+keeps_slots() { knows_open_slots "$1" && { follows_reshards "$1" || [ "$(slot_map)" = "$map" ]; }; }
+
+# Nothing holds back a reshard that begins during the failover. Its other side still names the old primary.
+check_no_slot_left() {
+  ! follows_reshards "$1" || return 0
+  old=$(id_of "$self") || old=''
+  for peer in $(ask "$1" cluster nodes | awk '$3 !~ /fail|noaddr/ && $4 == "-" { sub(/@.*/, "", $2); print $2 }'); do
+    open_slots "$peer" | grep -q -e "-$old]" || continue
+    echo "$1 has taken over from $self, but $peer has an open slot with the old primary, so keys may be out of reach. Run: slotscope trib fix" >&2
+    exit ${SLOT_LEFT_OPEN}
+  done
+}
 
 fail_over_to() {
-  knows_open_slots "$1" || return 1
+  map=$(slot_map) && knows_open_slots "$1" || return 1
+  follows_reshards "$1" || sleep ${QUIET_SECONDS}
+  keeps_slots "$1" || return 1
   [ "$(ask "$1" cluster failover)" = OK ] || return 1
   within 6 is_replica "$self" || take_over "$1" || return 1
   # Writes that wait get their redirect now. Redis 6.2 would keep them waiting until the pause ends.
   unpause
+  check_no_slot_left "$1"
   echo "$1 has taken over from $self."
 }
 `
@@ -88,7 +115,7 @@ fail_back() {
 
 sh "$HERE/wait-ready.sh"
 for first in ${primaries.map((address) => `"${address}"`).join(' ')}; do
-  within 30 fail_back "$first" || fail "$first has not become a primary again. One machine may have most of the primaries. No failover is done while a slot is being moved."
+  within 30 fail_back "$first" || { [ $? != ${SLOT_LEFT_OPEN} ] || exit 1; false; } || fail "$first has not become a primary again. One machine may have most of the primaries. No failover is done while a slot is being moved."
 done
 sh "$HERE/wait-ready.sh"
 `)
@@ -105,29 +132,30 @@ export interface StopTimes {
 export function preStopScript({ replicaSeconds, drainSeconds }: StopTimes, first = ''): DeployFile {
   return clusterScript('pre-stop.sh', 'pre-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
 check_node "$self"
-! ask "$self" ping | grep -q 'Connection refused' || exit 0
+! is_down "$self" || exit 0
 
-is_stopping() { ask "$1" config get cluster-replica-no-failover | grep -qx yes; }
+is_staying() { ask "$1" config get cluster-replica-no-failover | grep -qx no; }
 saves_keys() { ask "$self" config get appendonly | grep -qx yes || ask "$self" config get save | grep -q '^[0-9]'; }
-has_written_aof() { ! is_rewriting_aof "$self"; }
+has_written_aof() { has_no_rewrite "$(ask "$self" info persistence)" || is_down "$self"; }
 
 ${FAIL_OVER}
 # A node without slots has nothing to hand over. One that does not answer may have some.
 hand_over() {
   view=$(ask "$self" cluster nodes)
   own=$(echo "$view" | grep myself) || return 1
+  check_node "$self"
   [ -n "$(echo "$own" | awk '$9 ~ /^[0-9]/')" ] || return 0
   known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
   [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing, so it would lose all its keys."
   [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
   replica=$(echo "$known" | while read -r id node; do
-    if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && ! is_stopping "$node"; then echo "$node"; break; fi
+    if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && is_staying "$node"; then echo "$node"; break; fi
   done)
   [ -n "$replica" ] && fail_over_to "$replica"
 }
 
-why_open() { [ -z "$(open_slots "$self")" ] || echo " A slot is being moved there. Let that end, or run: slotscope trib fix"; }
-must_hand_over() { within ${replicaSeconds} hand_over || fail "No replica that is in sync has taken over from $self.$(why_open)"; }
+why_open() { map=$(slot_map) || return 0; sleep 1; [ -z "$(open_slots "$self")" ] && [ "$(slot_map)" = "$map" ] || echo " A slot is being moved there. Let that end, or run: slotscope trib fix"; }
+must_hand_over() { within ${replicaSeconds} hand_over || { [ $? != ${SLOT_LEFT_OPEN} ] || exit 1; false; } || fail "No replica that is in sync has taken over from $self.$(why_open)"; }
 
 ${first}must_hand_over
 # The setting tells a primary that stops at the same time not to choose this node. It is taken back if the script does not finish.

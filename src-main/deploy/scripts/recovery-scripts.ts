@@ -2,6 +2,7 @@ import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import type { AddressOf } from '../placement.ts'
 import { clusterScript } from './script.ts'
+import { ADMIT } from './sync-user.ts'
 
 /*
  * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So no node sends a copy until it has its place
@@ -12,11 +13,15 @@ import { clusterScript } from './script.ts'
 export const HELD_SYNC_SECONDS = 2_147_483_647
 
 export function allowSyncsScript(): DeployFile {
-  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.', `self=$(own_address "$@")
+  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.', `self=$(own_address "$@")
 folder=$(setting dir "$@")
+user=$(setting masteruser "$@")
 
+${ADMIT}
 has_place() {
-  if is_replica "$self"; then [ "$(field "$self" master_link_status info replication)" = up ]; return; fi
+  role=$(ask "$self" info replication)
+  if has "$role" role:slave; then has "$role" master_link_status:up || { greet "$(primary_of "$self")"; false; }; return; fi
+  has "$role" role:master || return 1
   serves_slots "$self" || ask "$self" cluster nodes | awk '$3 ~ /myself/ { id = $1 } { followed[$4] } END { exit !(id != "" && id in followed) }'
 }
 
@@ -38,12 +43,13 @@ allow_failover() {
 }
 
 rounds=0
-until has_place && allow_failover "$@" && allow "$@"; do
+until admit_self && has_place && allow_failover "$@" && allow "$@"; do
   # SERVER_PID ends early if the server runs as a daemon.
   kill -0 "$SERVER_PID" 2>/dev/null || within 30 is_live "$self" || exit 0
   rounds=$((rounds + 1))
   if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
 done
+greet
 `)
 }
 
@@ -105,9 +111,39 @@ promote_newest() (
   set -- $(for node in "$@"; do [ "$(primary_of "$node")" = - ] && ! serves_slots "$node" || echo "$node"; done)
   best=$(newest_of "$@" 2>/dev/null) || exit 1
   # A replica may have moved here from another shard.
-  [ "$(ask "$best" cluster nodes | grep -v noaddr | grep -c "slave[^ ]* $(primary_of "$best") ")" -le $# ] || exit 1
+  listed=$(ask "$best" cluster nodes | grep -v noaddr | grep -c "slave[^ ]* $(primary_of "$best") ") && [ "$listed" -le $# ] || exit 1
   ask "$best" cluster failover force >/dev/null
   within 6 serves_slots "$best"
+)
+`
+
+/** For a node without keys that has not started yet. It needs `PROMOTE_NEWEST`. */
+export const SPARES_REPLICAS = `# With its id and its slots, this node would be copied by its replicas. OWN_ID is empty for any other node.
+OWN_ID=$([ ! -s "$STATE" ] || awk '$3 ~ /myself/ && NF > 8 { print $1 }' "$STATE")
+# listed_replicas COLUMN: their ids (1) or addresses (2) in nodes.conf.
+listed_replicas() {
+  awk -v id="$OWN_ID" -v column="$1" '$4 == id && $3 !~ /noaddr/ {
+    tls = match($2, /tls-port=[1-9][0-9]*/) ? substr($2, RSTART + 9, RLENGTH - 9) : ""
+    sub(/@.*/, "", $2)
+    if (tls != "") sub(/[0-9]*$/, tls, $2)
+    print $column
+  }' "$STATE"
+}
+
+# spares_replicas NODE...: one of them has taken over, or each says that it has no keys of this node. One that does not answer, or is "unknown", may have them.
+spares_replicas() (
+  followers='' has_keys='' is_unsure=''
+  for node in "$@"; do
+    [ "$node" != unknown ] || { is_unsure=yes; continue; }
+    view=$(ask "$node" cluster nodes)
+    line=$(echo "$view" | grep '^[^ ]* [^ ]* myself') || { is_unsure=yes; continue; }
+    if has "$(listed_replicas 1)" "\${line%% *}" && has "$line" '.*connected [0-9].*' && has "$view" "$OWN_ID .*connected"; then exit 0; fi
+    has "$line" ".* $OWN_ID .*" || continue
+    followers="$followers $node" state=$(ask "$node" info)
+    has "$state" loading:0 && ! has "$state" 'db[0-9]*:keys=.*' || has_keys=yes
+  done
+  [ -z "$is_unsure" ] || exit 1
+  [ -z "$has_keys" ] || { promote_newest $followers && sleep 1; exit 1; }
 )
 `
 
@@ -151,9 +187,11 @@ STATE=\${dir:-.}/nodes.conf
 
 # The server will say that its port is taken.
 ! is_live "$HOST:$PORT" || exit 0
+[ -n "$(ask "$SELF" ping)" ] || fail "$SELF neither answers nor refuses connections. The node may still be running."
 
 ${exitWithKeys(deployment)}
 ${PROMOTE_NEWEST}
+${SPARES_REPLICAS}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')
 SHARDS="${shardLines.join('\n')}"
 MATES=$(for node in $(echo "$SHARDS" | grep ":$PORT "); do [ "\${node##*:}" = "$PORT" ] || echo "$node"; done)
@@ -165,8 +203,11 @@ has_no_orphans() {
   done
 }
 
-# This node has no keys, so a replica that waits for it takes over first. With a new id it may start anyway, since it then sends no copy.
-[ -s "$STATE" ] || { within 10 has_no_orphans || :; exit 0; }
-wait_for "a replica with the keys of $HOST:$PORT has taken over. If most primaries are down, start them, or choose a replica yourself. ${CHOOSE_BY_HAND}" has_no_orphans
+# Without persistence, a replica that is not running has no keys.
+may_start() { spares_replicas $(for node in $(printf '%s\\n' $MATES $(listed_replicas 2) | sort -u); do is_down "$node" || echo "$node"; done); }
+
+# This node has no keys, so a replica that waits for it takes over first. Without slots it may start anyway, since it then sends no copy.
+[ -n "$OWN_ID" ] || { within 10 has_no_orphans || :; exit 0; }
+wait_for "a replica of $HOST:$PORT has taken over, or each has answered that it has no keys. If most primaries are down, start them, or choose a replica yourself. ${CHOOSE_BY_HAND}" may_start
 `)
 }

@@ -52,12 +52,19 @@ field() (node=$1; name=$2; shift 2; ask "$node" "$@" | sed -n "s/^$name://p")
 has() { printf '%s\\n' "$1" | grep -qx "$2"; }
 # An error reply is an answer too. A server whose disk is full says MISCONF, and may have writes only in memory.
 is_live() { ask "$1" ping | grep -Eq '^(PONG|[A-Z]{3,} )'; }
+# Only a refusal shows that no server runs. One that does not answer may be stalled or cut off.
+is_down() { ask "$1" ping | grep -q 'Connection refused'; }
+id_of() { ask "$1" cluster myid | grep -Ex '[0-9a-f]{40}'; }
+# own_line NODE: its line of CLUSTER NODES. It fails without an answer.
+own_line() { ask "$1" cluster nodes | grep '^[^ ]* [^ ]* myself'; }
+# The node says that it has neither slots nor a primary.
+is_free() (line=$(own_line "$1") && echo "$line" | awk '{ exit $4 != "-" || NF > 8 }')
 is_replica() { ask "$1" cluster nodes | grep -q myself,slave; }
 primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
 serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && $9 ~ /^[0-9]/ { found = 1 } END { exit !found }'; }
 ids_of() { ask "$1" cluster nodes | awk '$2 ~ /@/ && $3 !~ /handshake/ { print $1 }'; }
 same_cluster() { { ids_of "$1"; ids_of "$2"; } | awk 'seen[$1]++ { found = 1 } END { exit !found }'; }
-open_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { for (at = 9; at <= NF; at++) if ($at !~ /^[0-9]/) print $at }' | sort; }
+open_slots() (line=$(own_line "$1") && echo "$line" | awk '{ for (at = 9; at <= NF; at++) if ($at !~ /^[0-9]/) print $at }' | sort)
 
 # The node sees a cluster that serves all slots, and if it is a replica, it is in sync.
 # A primary with neither slots nor replicas has not joined its shard yet.
@@ -67,9 +74,10 @@ is_in_sync() (
   if has "$state" role:slave; then has "$state" master_link_status:up; else has "$state" 'slave[0-9]*:.*state=online.*' || serves_slots "$1"; fi
 )
 
-is_rewriting_aof() { ask "$1" info persistence | grep -Eqx 'aof_rewrite_(in_progress|scheduled):1'; }
+# has_no_rewrite INFO
+has_no_rewrite() { has "$1" aof_rewrite_in_progress:0 && has "$1" aof_rewrite_scheduled:0; }
 # After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
-is_ready() { is_in_sync "$1" && ! { is_replica "$1" && is_rewriting_aof "$1"; } && ! ask "$1" info persistence | grep -qx aof_last_write_status:err; }
+is_ready() (is_in_sync "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || has_no_rewrite "$state"; })
 
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }

@@ -2,7 +2,7 @@ import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
-import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, exitWithKeys, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY } from '../../scripts/recovery-scripts.ts'
+import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, exitWithKeys, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY, SPARES_REPLICAS } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 
@@ -16,8 +16,12 @@ const WAIT_FOR_TURN = `# An apply can remove a shard's last pods and replace ano
 # and the slots end up with one whose volume stays in use. The server's title tells the others.
 number=\${POD_NAME##*-}
 has_turn() {
-  for mate in $(ask "$self" cluster nodes | awk -v port=":\${self##*:}@" 'index($2, port) && $3 !~ /myself|fail|noaddr/ { sub(/@.*/, "", $2); print $2 }'); do
-    other=$(ask "$mate" config get proc-title-template | sed -n 's/.* stopping pod //p')
+  view=$(ask "$self" cluster nodes)
+  has "$view" '.* myself,.*' || return 1
+  for mate in $(echo "$view" | awk -v port=":\${self##*:}@" 'index($2, port) && $3 !~ /myself|fail|noaddr/ { sub(/@.*/, "", $2); print $2 }'); do
+    title=$(ask "$mate" config get proc-title-template)
+    has "$title" proc-title-template || is_down "$mate" || return 1
+    other=$(echo "$title" | sed -n 's/.* stopping pod //p')
     [ "\${other:-0}" -le "$number" ] || return 1
   done
 }
@@ -31,7 +35,7 @@ within 90 has_turn || echo 'A pod with a higher number is still stopping.'
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
 export function podScripts(deployment: Deployment): DeployFile[] {
   return [
-    startNodeScript(`sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
+    startNodeScript(`${deployment.layout.name}.$POD_NAMESPACE`, `sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
     beforeStartScript(deployment),
     allowSyncsScript(),
     JOIN,
@@ -78,6 +82,24 @@ ${exitWithKeys(deployment)}
 ${PROMOTE_NEWEST}
 mates() { for mate in $(other_pods "$SHARD"); do node_of "$mate" || return 1; done; }
 
+${SPARES_REPLICAS}
+# Only a pod's own answer counts, because the address in DNS or nodes.conf may be an old one.
+nodes_of() { for each in "$@"; do node_of "$each" || echo unknown; done; }
+may_start() (
+  nodes=$(nodes_of $(other_pods "$SHARD"))
+  ids=$(for node in $nodes; do [ "$node" = unknown ] || id_of "$node" || :; done)
+  # A replica may be a pod of another StatefulSet.
+  for id in $(listed_replicas 1); do has "$ids" "$id" || { nodes=$(nodes_of $(other_pods)); break; }; done
+  spares_replicas $nodes
+)
+if [ -n "$OWN_ID" ]; then
+  until may_start; do
+    echo "Waiting until a replica has taken over, or each has answered that it has no keys. If none takes over, choose one yourself. ${CHOOSE_BY_HAND}."
+    sleep 2
+  done
+  exit 0
+fi
+
 # This pod has no keys, so a replica that waits for its primary takes over first.
 is_orphan() (
   node=$(node_of "$1") && state=$(ask "$node" info) && has "$state" 'db[0-9]*:keys=.*' || exit 1
@@ -107,7 +129,7 @@ meet_all() {
   for pod in $(other_pods); do
     node=$(node_of "$pod") || { MISSING="$MISSING $pod"; continue; }
     NODES="$NODES $node"
-    id=$(ask "$node" cluster myid)
+    id=$(id_of "$node") || { MISSING="$MISSING $pod"; continue; }
     echo "$known" | grep -qF "$id $node@" || { ask "$SELF" cluster meet "\${node%:*}" "\${node##*:}" >/dev/null; MISSING="$MISSING $pod"; }
   done
 }
@@ -126,6 +148,7 @@ are_slots_free() {
 
 take_place() {
   if is_replica "$SELF" || serves_slots "$SELF"; then return; fi
+  is_free "$SELF" || return 1
   first=$SELF mates=''
   for pod in $(other_pods "$SHARD"); do
     node=$(node_of "$pod") || continue
@@ -135,8 +158,7 @@ take_place() {
   done
   [ -z "$MISSING" ] || return 1
   # A replica of a primary that is gone has the shard's keys, so it must take over.
-  ids=$(for node in $SELF $NODES; do ask "$node" cluster myid; done)
-  first_id=$(ask "$first" cluster myid)
+  ids=$(for node in $SELF $NODES; do id_of "$node" || exit 1; done) && first_id=$(id_of "$first") || return 1
   for node in $mates; do case $(primary_of "$node") in - | "$first_id") ;; *) replace_lost_primary "$ids" $mates; return 1 ;; esac; done
   if [ "$POD_NAME" != "$SHARD-0" ]; then follow "$first"; return; fi
   ranges=$(shards | awk -v shard="$SHARD" '$1 == shard { $1 = $2 = ""; print }')
