@@ -15,8 +15,10 @@ export interface Blueprint {
   readonly needsPassword: boolean
   /** undefined without TLS. `authClients` is the value of tls-auth-clients. */
   readonly tls: { readonly authClients: string } | undefined
-  /** The memory that one of its nodes uses. */
+  /** The most memory that one of its primaries uses. */
   readonly usedBytes: number
+  /** The addresses of the primaries that did not say how much they use. */
+  readonly unmeasured?: readonly string[]
   /** What could not be taken as it is. */
   readonly warnings: readonly ExportWarning[]
 }

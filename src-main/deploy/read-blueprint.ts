@@ -1,3 +1,4 @@
+import { greatest } from '../engine/extremes.ts'
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import { replyBytes, type RespValue } from '../engine/resp/reply-value.ts'
 import { type ClusterNodeLine, countSlots, parseClusterNodes, parseInfoFields } from '../explorer/cluster-nodes-text.ts'
@@ -11,6 +12,8 @@ import { warnIf } from './warnings.ts'
 
 const ASK_TIMEOUT_MS = 10_000
 const ASKED = [...SETTING_NAMES, 'port', 'tls-port', 'tls-auth-clients']
+/** The commands that operators usually disable. CONFIG GET does not show rename-command. */
+const GUARDED_COMMANDS = ['FLUSHALL', 'FLUSHDB', 'KEYS', 'CONFIG', 'DEBUG', 'SHUTDOWN', 'SAVE', 'BGSAVE', 'BGREWRITEAOF', 'MONITOR', 'EVAL', 'SCRIPT', 'MODULE', 'REPLICAOF', 'SLAVEOF', 'MIGRATE', 'DEL', 'RENAME']
 /** These are compiled into the server. */
 const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 
@@ -18,27 +21,33 @@ const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   try {
-    const [nodes, hello, server, memory, modules, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['HELLO'], ['INFO', 'server'], ['INFO', 'memory'], ['INFO', 'modules'], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
+    const [nodes, hello, server, memory, modules, commands, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['HELLO'], ['INFO', 'server'], ['INFO', 'memory'], ['INFO', 'modules'], ['COMMAND', 'INFO', ...GUARDED_COMMANDS], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
     if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
-    const info = parseInfoFields(`${replyBytes(server) ?? ''}\n${replyBytes(memory) ?? ''}`)
+    const info = parseInfoFields(replyBytes(server) ?? '')
     const program = programOf(server!.type === 'error' ? versionFields(hello) : info)
     const { lines: settings, left } = carrySettings(config, program.server)
     const moduleNames = modulesOf(replyBytes(modules) ?? '')
     const hasTls = options.path?.speaksTls === true || Number(config.get('tls-port')) > 0
+    const lines = parseClusterNodes(replyBytes(nodes) ?? '')
+    const shards = checkedShards(shardsOf(lines))
+    const renamed = GUARDED_COMMANDS.filter((_, at) => commands!.type === 'array' && commands!.items[at]?.type === 'nil')
+    const failed = lines.filter(({ role, slotRanges, flags }) => role === 'primary' && slotRanges.length === 0 && (flags.has('fail') || flags.has('fail?')) && !flags.has('noaddr'))
     return {
       ...program,
-      shards: checkedShards(shardsOf(parseClusterNodes(replyBytes(nodes) ?? ''))),
+      shards,
       // Hosted servers often don't allow CONFIG.
       settings: settings.length > 0 ? settings : DEFAULT_SETTINGS,
       needsPassword: (options.credentials?.password ?? '') !== '',
       tls: hasTls ? { authClients: /^(no|optional)$/.exec(config.get('tls-auth-clients') ?? '')?.[0] ?? 'yes' } : undefined,
-      usedBytes: Number(/^\d{1,15}$/.exec(info.get('used_memory') ?? '')?.[0] ?? 0),
+      ...(await readMemory(options, lines, usedBytesOf(memory))),
       warnings: [
         ...program.warnings,
         ...warnIf([server, memory, modules].some((reply) => reply!.type === 'error'), 'info-unread', `${program.server} ${program.version}`),
         ...warnIf(settings.length === 0, 'settings-unread'),
         ...warnIf(left.length > 0, 'settings-left', left.join(', ')),
+        ...warnIf(renamed.length > 0, 'commands-renamed', renamed.join(', ')),
+        ...warnIf(failed.length > 0, 'failed-nodes', failed.map(addressText).join(', ')),
         ...warnIf(moduleNames.length > 0, 'modules', moduleNames.join(', ')),
         ...warnIf(Number(config.get('tls-port')) > 0 && Number(config.get('port')) > 0, 'tls-only'),
       ],
@@ -46,6 +55,27 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
   } finally {
     connection.close()
   }
+}
+
+/** @param ownBytes what the node that gave the lines uses */
+async function readMemory(options: NodeConnectionOptions, lines: readonly ClusterNodeLine[], ownBytes: number | undefined): Promise<Pick<Blueprint, 'usedBytes' | 'unmeasured'>> {
+  const others = lines.filter(({ slotRanges, flags }) => slotRanges.length > 0 && !flags.has('myself'))
+  const answers = await Promise.allSettled(others.map(async ({ address }) => {
+    const connection = await NodeConnection.open({ ...options, address, commandTimeoutMs: ASK_TIMEOUT_MS })
+    return usedBytesOf((await connection.pipeline([['INFO', 'memory']]).finally(() => connection.close()))[0])
+  }))
+  const sizes = answers.map((answer) => (answer.status === 'fulfilled' ? answer.value : undefined))
+  return { usedBytes: greatest([ownBytes, ...sizes].map((bytes) => bytes ?? 0)), unmeasured: others.filter((_, at) => sizes[at] === undefined).map(addressText) }
+}
+
+function usedBytesOf(info: RespValue | undefined): number | undefined {
+  const digits = /^used_memory:(\d{1,15})\r?$/m.exec(replyBytes(info) ?? '')?.[1]
+  return digits === undefined ? undefined : Number(digits)
+}
+
+/** It goes into the README, so it keeps only the characters of an address. */
+function addressText({ address }: ClusterNodeLine): string {
+  return `${address.host.replaceAll(/[^\w.:-]/g, '')}:${address.port}`
 }
 
 /** The cluster that a saved plan of `trib create` would make. @throws DeployRefusal */

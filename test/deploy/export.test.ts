@@ -44,6 +44,15 @@ it('keeps a setting of Valkey that has the default of Redis', () => {
   expect([carrySettings(values, 'valkey').lines, carrySettings(values, 'redis').lines]).toEqual([['lazyfree-lazy-user-del no'], []])
 })
 
+it('keeps the hardening of TLS and channels, and names what it cannot keep', () => {
+  const values = new Map([['tls-protocols', 'TLSv1.3'], ['tls-ciphers', 'HIGH:!aNULL'], ['tls-ciphersuites', ''], ['tls-cert-file', 'a.crt'], ['tls-dh-params-file', 'a.dh'], ['acl-pubsub-default', 'resetchannels']])
+  expect(carrySettings(values, 'redis')).toEqual({ lines: ['acl-pubsub-default resetchannels', 'tls-protocols "TLSv1.3"', 'tls-ciphers "HIGH:!aNULL"'], left: ['tls-dh-params-file'] })
+})
+
+it('warns of pods that may be too small for the keys of the source', () => {
+  expect(warningsOf('kubernetes', { ...PLANNED, usedBytes: 300 * 1024 ** 2, unmeasured: ['a:1'] }, { memory: '256Mi' })).toEqual(['maxmemory-added', 'memory-exceeded', 'memory-unread'])
+})
+
 describe('several machines', () => {
   const hostList = (count: number): string => Array.from({ length: count }, (_, index) => `10.0.0.${index + 1}`).join(', ')
 

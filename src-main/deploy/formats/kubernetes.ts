@@ -15,7 +15,7 @@ import { readme } from './readme.ts'
 export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   const sized = sizesOf(planned)
   const { name, mayShareHosts } = planned.layout
-  const warnings = [...planned.warnings, ...warnIf(sized.addedMaxmemory !== undefined, 'maxmemory-added', sized.addedMaxmemory), ...warnIf(mayShareHosts === true, 'shared-hosts')]
+  const warnings = [...planned.warnings, ...sized.warnings, ...warnIf(mayShareHosts === true, 'shared-hosts')]
   const deployment = { ...planned, settings: sized.settings, warnings }
   const { nodesService, clientService, labels } = namesOf(deployment)
   const data = {

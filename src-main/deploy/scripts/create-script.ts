@@ -35,7 +35,7 @@ IDS=$(for node in $NODES; do id_of "$node" || fail "$node does not answer."; don
 for node in $NODES; do wait_for "$node knows all nodes" knows_all "$node"; done
 for node in $NODES; do ! is_free "$node" || replace_lost_primary "$IDS" $NODES || exit 1; done
 SHARD_IDS=$(for node in $NODES; do shard_of "$node" || fail "$node does not answer."; done)
-${primaries.map((node) => `rejoin ${sizeOf(node.index)} ${[node, ...replicas.filter(({ primaryIndex }) => primaryIndex === node.index)].map((each) => `"${addressOf(each)}"`).join(' ')}\n`).join('')}${replicas.map((node) => `follow ${sizeOf(node.primaryIndex!)} "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}"\n`).join('')}for node in $NODES; do
+${primaries.map((node) => `rejoin ${sizeOf(node.index)} ${[node, ...replicas.filter(({ primaryIndex }) => primaryIndex === node.index)].map((each) => `"${addressOf(each)}"`).join(' ')}\n`).join('')}${replicas.map((node) => `follow "${addressOf(node)}" "${addressOf(nodes[node.primaryIndex!]!)}" ${sizeOf(node.primaryIndex!)}\n`).join('')}for node in $NODES; do
   for id in $NEW_REPLICAS; do wait_for "$node knows all replicas" knows_replica "$node" "$id"; done
 done
 ${primaries.map((node) => `check_size ${sizeOf(node.index)} "${addressOf(node)}"\n`).join('')}sh "$HERE/wait-ready.sh"
@@ -75,14 +75,14 @@ smallest_shard() {
   for each in $NODES; do ! serves_slots "$each" || { id=$(id_of "$each") && echo "$(size_of "$id") $id"; }; done | sort -n | awk 'NR == 1 { print $2 }' | grep .
 }
 
-# follow SIZE NODE MATE. A node that has slots or a primary stays as it is.
+# follow NODE MATE SIZE. A node that has slots or a primary stays as it is.
 # An earlier export with fewer replicas gave the ports to other shards, so the planned shard may have its SIZE already.
 follow() {
-  is_free "$2" || return 0
-  own=$(id_of "$2") && shard=$(shard_of "$3") || fail "$2 or $3 does not answer."
-  [ "$(size_of "$shard")" -lt "$1" ] || shard=$(smallest_shard "$2") ||
-    fail "The shard of $3 has its $1 nodes already, so the shards are not those of this export. Give $2 a primary on another machine with CLUSTER REPLICATE, and run this again."
-  must "$2" cluster replicate "$shard"
+  is_free "$1" || return 0
+  own=$(id_of "$1") && shard=$(shard_of "$2") || fail "$1 or $2 does not answer."
+  [ "$(size_of "$shard")" -lt "$3" ] || shard=$(smallest_shard "$1") ||
+    fail "The shard of $2 has its $3 nodes already, so the shards are not those of this export. Give $1 a primary on another machine with CLUSTER REPLICATE, and run this again."
+  must "$1" cluster replicate "$shard"
   NEW_REPLICAS="$NEW_REPLICAS $own" SHARD_IDS=$(echo "$SHARD_IDS" | sed "s/$own/$shard/")
 }
 
@@ -100,7 +100,7 @@ check_size() {
 # rejoin SIZE NODE REPLICA...: a shard's first primary that has come back empty follows the replica that took over.
 rejoin() {
   size=$1 first=$2; shift 2
-  for mate in "$@"; do ! serves_slots "$mate" || follow "$size" "$first" "$mate"; done
+  for mate in "$@"; do ! serves_slots "$mate" || follow "$first" "$mate" "$size"; done
 }
 `
 

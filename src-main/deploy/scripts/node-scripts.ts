@@ -18,7 +18,11 @@ ${useSyncUser(identity)}SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null 
 # With a validity factor other than 0, a replica stands for election only after a sync. The priority tells the other scripts.
 if has_old_keys "$(setting dir "$@")"; then set -- "$@" --cluster-replica-validity-factor 10 --replica-priority 0; fi
 set -- "$@" --repl-diskless-sync-delay ${HELD_SYNC_SECONDS}
-${first}[ -n "$REDIS_PASSWORD" ] || exec "$@"
+${first}[ -n "$REDIS_PASSWORD" ] || [ -z "$own_auth" ] || exec "$@"
+# Without masterauth, a replica would not log in at all.
+[ -n "$REDIS_PASSWORD" ] || exec "$@" --include /dev/fd/3 3<<END
+masterauth none
+END
 
 # Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines.
 escaped=$(printf %s "$REDIS_PASSWORD" | od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')

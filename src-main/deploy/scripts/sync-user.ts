@@ -8,6 +8,10 @@ import type { Deployment } from '../deployment.ts'
 
 const PREFIX = 'sync-'
 
+export function isSyncUser(user: string | undefined): boolean {
+  return user?.startsWith(PREFIX) === true
+}
+
 /** What tells this export from others that could get one of its addresses, as a word of the shell. */
 export function identityOf({ layout, hosts }: Deployment): string {
   return `${layout.name}.${createHash('sha256').update(`${hosts.join()}:${layout.firstPort}`).digest('hex').slice(0, 8)}`
@@ -16,11 +20,8 @@ export function identityOf({ layout, hosts }: Deployment): string {
 /** Adds the login to the server's command line. A user that the operator has set stays. */
 export function useSyncUser(identity: string): string {
   return `# Only nodes of this cluster have this user, so another server at the primary's address refuses the sync.
-case $(setting masteruser "$@") in '' | ${PREFIX}*)
-  set -- "$@" --masteruser "${PREFIX}${identity}"
-  # Without masterauth, a replica would not log in at all.
-  [ -n "$REDIS_PASSWORD" ] || set -- "$@" --masterauth none ;;
-esac
+case $(setting masteruser "$@") in '' | ${PREFIX}*) set -- "$@" --masteruser "${PREFIX}${identity}" ;; esac
+own_auth=$(setting masterauth "$@")
 `
 }
 

@@ -1,5 +1,7 @@
 import { DeployRefusal, numberSetting } from '../../blueprint.ts'
 import type { Deployment } from '../../deployment.ts'
+import type { ExportWarning } from '../../export-data.ts'
+import { warnIf } from '../../warnings.ts'
 
 const MIB = 1024 ** 2
 const UNITS = { Ti: 1024 ** 4, Gi: 1024 ** 3, Mi: MIB } as const
@@ -15,12 +17,11 @@ export interface Sized {
   /** As Kubernetes writes them. */
   readonly memory: string
   readonly storage: string
-  /** The value that maxmemory got, if it had none. */
-  readonly addedMaxmemory: string | undefined
+  readonly warnings: readonly ExportWarning[]
 }
 
 /** A pod gets twice its maxmemory, because saving forks the server. Its volume holds a snapshot and two append-only files. @throws DeployRefusal */
-export function sizesOf({ settings, usedBytes, layout }: Deployment): Sized {
+export function sizesOf({ settings, usedBytes, unmeasured = [], layout }: Deployment): Sized {
   const maxmemoryBytes = numberSetting(settings, 'maxmemory')
   const usualBytes = maxmemoryBytes > 0 ? Math.max(roundUp(2 * maxmemoryBytes, MIB), LEAST_MEMORY_BYTES) : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
   const memoryBytes = layout.memory === undefined ? usualBytes : bytesOf(layout.memory)
@@ -32,7 +33,11 @@ export function sizesOf({ settings, usedBytes, layout }: Deployment): Sized {
     settings: addedMaxmemory === undefined ? settings : [...settings.filter((line) => !line.startsWith('maxmemory ')), `maxmemory ${addedMaxmemory}`],
     memory: quantity(memoryBytes),
     storage: quantity(storageBytes),
-    addedMaxmemory,
+    warnings: addedMaxmemory === undefined ? [] : [
+      ...warnIf(true, 'maxmemory-added', addedMaxmemory),
+      ...warnIf(usedBytes > memoryBytes / 2, 'memory-exceeded', `${Math.ceil(usedBytes / MIB)}mb`),
+      ...warnIf(unmeasured.length > 0, 'memory-unread', unmeasured.join(', ')),
+    ],
   }
 }
 

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { asciiLower } from '../../../engine/ascii.ts'
+import { isSyncUser } from '../../scripts/sync-user.ts'
 import { type Deployment, type Login, type Server, valueOf } from '../deployment.ts'
 import type { ReviewCode } from '../review-data.ts'
 import { filled, isUnknown } from '../unknown.ts'
@@ -69,8 +70,9 @@ export function replicaLogin(server: Server): Login {
 }
 
 /** Reports a login that a server refuses, or of which that is not known. @param setting where the login is set */
-export function checkLogin({ findings }: Deployment, name: string, login: Login, server: Server, setting: string, code: ReviewCode = 'wrong-password'): void {
-  const isAccepted = accepts(server, login)
+export function checkLogin({ findings, isExport }: Deployment, name: string, login: Login, server: Server, setting: string, code: ReviewCode = 'wrong-password'): void {
+  // An export makes this user at run time, with the password of default or without one.
+  const isAccepted = isExport && isSyncUser(login.user) ? accepts(server, NO_LOGIN) === true || accepts(server, { ...login, user: undefined }) : accepts(server, login)
   if (isAccepted === undefined && server.isWhole) findings.addUnknown(name, setting)
   if (isAccepted !== false) return
   if (setting === 'masterauth' && login.user === undefined && !isEnabled(rulesOf(server, server.users ?? [], 'default'))) findings.add('no-masteruser', [name])

@@ -3,6 +3,7 @@ import { asciiLower, asciiTrim } from '../../../engine/ascii.ts'
 import { currentSentinelOption, readCommandLine, refusedSentinelLine } from '../../../engine/check-config.ts'
 import { splitInlineArguments } from '../../../engine/resp/inline.ts'
 import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
+import { isSyncUser } from '../../scripts/sync-user.ts'
 import type { FileTree } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { OpenedFiles, shownPath } from '../opened-files.ts'
@@ -135,7 +136,7 @@ function placeOf({ where, words }: Line, wordCount = 1): string {
 /** The words of a line as the checks take them: unknown, if the line may not be there. */
 function valuesOf(line: Line, name: string, { name: server, findings }: Start, from: number): string[] {
   const values = line.words.slice(from).map((word) => (line.isCertain ? word : PERHAPS + unknown(word)))
-  if (values.some(isUnknown) && !SECRET.test(name)) findings.addUnknown(server, name, line.words.join(' '))
+  if (values.some(isUnknown) && !SECRET.test(name) && !(name === 'masteruser' && isSyncUser(values[0]))) findings.addUnknown(server, name, line.words.join(' '))
   return values
 }
 
