@@ -187,7 +187,8 @@ STATE=\${dir:-.}/nodes.conf
 
 # The server will say that its port is taken.
 ! is_live "$HOST:$PORT" || exit 0
-[ -n "$(ask "$SELF" ping)" ] || fail "$SELF neither answers nor refuses connections. The node may still be running."
+# These are the exit codes of timeout, from coreutils and BusyBox.
+cli -h "$HOST" -p "$PORT" ping >/dev/null 2>&1 </dev/null || case $? in 124 | 143) fail "$SELF neither answers nor refuses connections. The node may still be running." ;; esac
 
 ${exitWithKeys(deployment)}
 ${PROMOTE_NEWEST}

@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { isSyncUser } from '../../scripts/sync-user.ts'
 import { machineOf } from '../checks/reach.ts'
 import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, type StoredPath, valueOf } from '../deployment.ts'
 import type { FileTree } from '../file-tree.ts'
@@ -87,8 +88,8 @@ function isRepeat({ setup, findings }: Machine, server: Server): boolean {
   if (earlier === undefined) return false
   const differing = [...new Set([...earlier.directives.keys(), ...server.directives.keys()])].filter((name) => earlier.directives.get(name)?.join() !== server.directives.get(name)?.join())
   const [password, masterauth] = ['requirepass', 'masterauth'].map((name) => valueOf(server, name))
-  // A password that the user may give, for clients and replicas alike, breaks nothing that works without it.
-  const isOptionalPassword = valueOf(earlier, 'requirepass') === undefined && password === masterauth && differing.every((name) => name === 'requirepass' || name === 'masterauth')
+  // A password that the user may give, for clients and replicas alike, breaks nothing that works without it. The user of an export has a masterauth even without one.
+  const isOptionalPassword = valueOf(earlier, 'requirepass') === undefined && (password === masterauth || (password === undefined && isSyncUser(valueOf(server, 'masteruser')))) && differing.every((name) => name === 'requirepass' || name === 'masterauth')
   if (differing.length === 0 || isOptionalPassword) return true
   if (isByOtherScript(earlier)) findings.add('other-deployment', [setup.name])
   else {
