@@ -122,7 +122,7 @@ describe('who logs in', () => {
     [{ user: 'ann' }, ENV, { username: 'ann', password: 'of the environment' }],
     [{ user: 'ann', pass: 'own' }, ENV, { username: 'ann', password: 'own' }],
     [{ user: 'ann', pass: '' }, {}, { username: 'ann', password: '' }],
-    [{ user: 'ann' }, {}, undefined],
+    [{ user: 'ann' }, {}, { username: 'ann', password: '' }],
   ])('with %j in %j', (options: Record<string, string>, env, credentials) => {
     expect(accessOptions(given(options), env)).toEqual({ credentials, tls: undefined })
   })
