@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { edited, found, foundBeside, reviewOf } from './reviewing.ts'
+import { edited, found, foundBeside, linesOf, reviewOf } from './reviewing.ts'
 
 const SENTINELS = 'watch-1,watch-2,watch-3'
 
@@ -37,6 +37,21 @@ describe('a primary with a replica and three sentinels', () => {
   it.each<[string, string[]]>([['back', ['unread-part copy networks']], ['default, back', ['unread-part copy networks']], ['default', []]])('has its replica in the networks %s', (networks, findings) => {
     const compose = good['compose.yaml'].replace('main: {', 'main: { networks: [default, back],').replace('copy: {', `copy: { networks: [${networks}],`)
     expect(found({ ...good, 'compose.yaml': `${compose}networks: { back: {} }` })).toEqual(findings)
+  })
+
+  it.each<[string, string]>([
+    ['', 'roles-not-kept main,copy,far'],
+    ['--replica-announce-ip 127.0.0.1', 'announces-loopback far'],
+    ['--requirepass other', 'sentinel auth-pass'],
+    ['--databases 32', 'unread-part main,copy databases'],
+  ])('counts a replica of the replica as one of the group: %s', (settings, finding) => {
+    const files = edited(good, 'compose.yaml', '  watch:', `  far: { image: "redis:7.2", command: --replicaof copy 6379 --requirepass pw --masterauth pw ${settings} }\n  watch:`)
+    expect(linesOf(reviewOf(files))).toContainEqual(expect.stringContaining(finding))
+  })
+
+  it('cannot promote a replica of a replica, which the sentinels have not met', () => {
+    const files = edited(good, 'compose.yaml', 'pw }\n  watch:', 'pw --replica-priority 0 }\n  far: { image: "redis:7.2", command: --replicaof copy 6379 --requirepass pw --masterauth pw }\n  watch:')
+    expect(found(files)).toEqual(['no-replica main'])
   })
 
   it('needs certificates for TLS toward the primary, also without a TLS port', () => {

@@ -31,7 +31,7 @@ export function checkReplication(deployment: Deployment): Roles {
   const primaryOf = new Map(servers.filter((server) => server.directives.has('replicaof') && !isClustered(server) && !server.isSentinel).map((replica) => [replica, checkReplica(deployment, replica)]))
   const watches = servers.filter(({ isSentinel }) => isSentinel).flatMap((sentinel) => checkSentinel(deployment, sentinel))
   for (const ofGroup of Map.groupBy(watches, ({ group }) => group).values()) checkGroup(deployment, ofGroup, primaryOf)
-  const inCycle = [...primaryOf.keys()].filter((replica) => followsItself(replica, primaryOf))
+  const inCycle = [...primaryOf.keys()].filter((replica) => serversAbove(replica, primaryOf).has(replica))
   if (inCycle.length > 0 && !deployment.hasRolesSetLater) findings.add('replica-cycle', inCycle.map(({ name }) => name))
   checkDatabases(deployment, servers.filter(isClustered), 'cluster-databases', '1')
   const followed = new Set([...primaryOf.values(), ...watches.map(({ primary }) => primary)])
@@ -53,10 +53,11 @@ export function checkReplication(deployment: Deployment): Roles {
   return roles
 }
 
-function followsItself(replica: Server, primaryOf: ReadonlyMap<Server, Server | undefined>): boolean {
+/** Its primary, the one which that follows, and so on. */
+function serversAbove(replica: Server, primaryOf: ReadonlyMap<Server, Server | undefined>): Set<Server> {
   const above = new Set<Server>()
   for (let next = primaryOf.get(replica); next !== undefined && !above.has(next); next = primaryOf.get(next)) above.add(next)
-  return above.has(replica)
+  return above
 }
 
 /** A server ends when it is sent a key of a database that it doesn't have. @param servers each may have to copy any other */
@@ -145,7 +146,8 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     if (id !== undefined && !isUnknown(id) && same.length > 1) findings.add('same-sentinel-id', same.map(({ sentinel }) => sentinel.name))
   }
   for (const { sentinel, group, primary } of watches) {
-    const replicas = [...primaryOf].filter(([, followed]) => followed === primary && primary !== undefined).map(([replica]) => replica)
+    // Sentinels meet a replica of a replica once they have promoted the server that it follows.
+    const replicas = [...primaryOf.keys()].filter((replica) => primary !== undefined && replica !== primary && serversAbove(replica, primaryOf).has(primary))
     const login = { user: sentinelOption(sentinel, 'auth-user', group)?.[0], password: sentinelOption(sentinel, 'auth-pass', group)?.[0] }
     // A sentinel goes on after a password that nobody asked for.
     for (const server of primary === undefined || !sentinel.isWhole ? [] : [primary, ...replicas]) if (accepts(server, NO_LOGIN) !== true) checkLogin(deployment, sentinel.name, login, server, 'sentinel auth-pass')
@@ -157,12 +159,12 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     for (const { name, directives } of [primary, ...replicas]) for (const command of SENTINEL_COMMANDS) if (directives.has(`rename-command ${asciiLower(command)}`)) findings.add('unread-part', [name], `rename-command ${command}`)
     checkDatabases(deployment, [primary, ...replicas], 'databases', '16')
     checkNetworks(deployment, sentinel, primary, watches.map((watch) => watch.sentinel), sentinelOption(sentinel, 'announce-ip')?.[0])
-    if (replicas.every((replica) => valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
+    if (replicas.every((replica) => primaryOf.get(replica) !== primary || valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
     if (replicas.length > 0 && !deployment.isExport) checkRolesKept(deployment, [primary, ...replicas, sentinel])
     // After a failover each of them may have to copy any other.
     for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
     for (const replica of replicas) {
-      checkNetworks(deployment, replica, primary, [sentinel, ...replicas], valueOf(replica, 'replica-announce-ip'))
+      checkNetworks(deployment, replica, primaryOf.get(replica)!, [sentinel, ...replicas], valueOf(replica, 'replica-announce-ip'))
       checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
       if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')
     }
