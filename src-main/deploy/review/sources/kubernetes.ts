@@ -4,6 +4,7 @@ import { Findings } from '../findings.ts'
 import { isUnknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
 import { GIVEN_DATA, KUBERNETES_KIND, otherFields, POD, SERVICE, WORKLOAD } from './known-fields.ts'
+import { looksLikePatch, namedPatches } from './kustomize.ts'
 import { checkManifest } from './manifest-rules.ts'
 import { followPod, type Pod } from './pods.ts'
 import type { Docker } from './services.ts'
@@ -33,8 +34,15 @@ export function isHelmTemplate({ text }: DeployFile): boolean {
 export function followManifests(docker: Docker, files: readonly DeployFile[], around: readonly DeployFile[]): void {
   const { deployment } = docker
   const objectsOf = (file: DeployFile, findings: Findings): Fields[] => (documentsOf(file, findings, KUBECTL_TAGS) ?? []).flatMap((document) => (at(document, 'kind') === 'List' ? listOf(at(document, 'items')) : [document])).map(fieldsOf)
-  const own = files.flatMap((file) => objectsOf(file, /redis|valkey/i.test(file.path + file.text) ? deployment.findings : new Findings()))
-  const all = [...own, ...around.flatMap((file) => objectsOf(file, new Findings()))]
+  const patches = namedPatches(deployment)
+  const wholeObjectsOf = (file: DeployFile, findings: Findings): Fields[] => {
+    const objects = objectsOf(file, findings)
+    const whole = patches.has(file.path) ? [] : objects.filter((object) => !looksLikePatch(object))
+    if (whole.length < objects.length && files.includes(file)) deployment.findings.add('unread-part', [file.path], 'Kustomize patch')
+    return whole
+  }
+  const own = files.flatMap((file) => wholeObjectsOf(file, /redis|valkey/i.test(file.path + file.text) ? deployment.findings : new Findings()))
+  const all = [...own, ...around.flatMap((file) => wholeObjectsOf(file, new Findings()))]
   for (const { path } of files) deployment.used.add(path)
   deployment.hasOutsiders = around.length > 0
   const pods = own.flatMap((object) => podsOf(deployment, object))
