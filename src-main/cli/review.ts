@@ -2,7 +2,6 @@ import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node
 import { basename, dirname, join } from 'node:path'
 import { isMissedIfAbsent, isReviewed, MOST_REVIEWED, UNREVIEWED_FOLDER } from '../contract/review.ts'
 import { DeployRefusal } from '../deploy/blueprint.ts'
-import { PRECAUTIONS } from '../deploy/review/precautions.ts'
 import type { Review, ReviewedNode, ReviewFinding } from '../deploy/review/review-data.ts'
 import { reviewFiles } from '../deploy/review/review.ts'
 import { systemText } from '../explorer/connect-failure.ts'
@@ -106,26 +105,18 @@ function namesText(names: readonly string[]): string {
 function findingLines(same: readonly ReviewFinding[]): string[] {
   const line = ({ level, text }: ReviewFinding, names: readonly string[]): string => `${MARKS[level]} ${names.length === 0 ? '' : `${namesText(names)}: `}${text}`
   if (same.length < 3 || same[0]!.code === 'refused-setting') return same.map((finding) => line(finding, finding.names))
-  const { advice, text } = same[0]!
-  const withOthers = `${advice} The same for ${namesText(same.slice(1).map(({ detail }) => detail))}.${text.slice(advice.length)}`
-  return [line({ ...same[0]!, text: withOthers }, [...new Set(same.flatMap(({ names }) => names))])]
+  return [`${line(same[0]!, [...new Set(same.flatMap(({ names }) => names))])} The same for ${namesText(same.slice(1).map(({ detail }) => detail))}.`]
 }
 
-/** The steps for new servers are long, and the same for all findings. */
-function withStepsOnce(lines: readonly string[]): string[] {
-  const steps = PRECAUTIONS['new-servers']
-  const first = lines.findIndex((line) => line.endsWith(steps))
-  return lines.map((line, at) => (at === first ? line : line.replace(steps, 'If the servers hold keys, make the change on new ones, as above.')))
-}
-
-function reviewLines({ nodes, shape, findings, others }: Review): string[] {
+function reviewLines({ nodes, shape, findings, others, caution }: Review): string[] {
   const width = nodes.reduce((most, { name }) => Math.max(most, name.length), 0)
   const isPartial = findings.some(({ level }) => level === 'unjudged') && !findings.some(({ level }) => level === 'problem')
   return [
     ...nodes.map((node) => `${node.name.padEnd(width)}  ${nodeText(node)}`),
     ...(shape === undefined ? [] : [`Primaries: ${shape.primaries}. Replicas: ${shape.replicas}.${shape.sentinels === undefined ? '' : ` Sentinels: ${shape.sentinels}.`}`]),
     ...(others.length === 0 ? [] : [`No server was seen in these, and they were not reviewed: ${namesText(others)}.`]),
-    ...withStepsOnce([...Map.groupBy(findings, ({ code }) => code).values()].flatMap(findingLines)),
+    ...(caution === undefined ? [] : [caution]),
+    ...[...Map.groupBy(findings, ({ code }) => code).values()].flatMap(findingLines),
     ...(findings.length === 0 ? ['[OK] Nothing is wrong.'] : isPartial ? ['No problem was found, but not everything could be judged.'] : []),
   ]
 }

@@ -1,4 +1,4 @@
-import type { ReviewCode, ReviewFinding } from '../../src-main/contract/model.ts'
+import type { ReviewCode } from '../../src-main/contract/model.ts'
 import type { Wording } from './en.ts'
 import type { reviewEn } from './review-en.ts'
 
@@ -24,23 +24,6 @@ const inChinese = (detail: string): string => PHRASES.reduce((text, [phrase, chi
 const FROM_INSIDE = '其他容器可以访问；如果是 IP 地址，Linux 宿主机也可以。macOS 或 Windows 上的 Docker Desktop 和其他机器则不行。'
 const setPassword = (place: string): string => `${place === '' ? '请设置 requirepass' : `requirepass 在这里不起作用，请把 default 用户的 nopass 换成密码（${place}）`}。之后所有服务器都需要把它设为 masterauth，哨兵需要“sentinel auth-pass”。创建命令、健康检查和客户端也需要它。`
 const ANNOUNCE_HOST = '请把每个节点的端口和总线端口发布到其他节点都没有使用的端口号上，把 cluster-announce-port 和 cluster-announce-bus-port 设为这些端口号，并把 cluster-announce-ip 设为宿主机的地址。'
-
-const PRECAUTIONS: Readonly<Record<ReviewFinding['precautions'][number], string>> = {
-  'append-only': '以 appendonly yes 启动的服务器会忽略快照。如果它已有键，请在修改和任何重启之前运行 CONFIG SET appendonly yes，并等到 INFO persistence 显示没有进行中或已排定的重写，且 aof_last_bgrewrite_status:ok。',
-  'new-place': '服务器在新位置启动时是空的，其副本也会随之清空。',
-  'other-settings': '如果服务器已有键，请先确认修改后 dir、dbfilename、appendonly、appendfilename、replicaof、maxmemory 和通告的地址与上次运行时相同，否则服务器可能丢失键。',
-  'first-sync': '副本连上主节点时会丢弃自己的键。如果服务器已有键，请先停止写入，在每台上运行 SAVE 并把文件复制到别处，再让持有所需键的那台做主节点。',
-  'present-primary': '如果服务器已在运行，请先停止写入和哨兵。用 ROLE 查明当前的主节点（如有多个，选持有所需键的那个），并在每一行 replicaof 和“sentinel monitor”中写上它。它自己不能有 replicaof。最后再启动哨兵。',
-  'new-cluster': '请保留已有的集群：不要清空节点或删除它的 nodes.conf。',
-  'new-address': '地址变更期间，副本可能连到错误的主节点，并替换掉自己的键。',
-  'same-names': '如果服务器已有键，请保持项目、工作负载和卷的名称不变：改名后服务器会得到一个空卷。',
-  'eviction': '请让 maxmemory 明显高于 INFO 中的 used_memory。达到上限时服务器会删除键；只有 maxmemory-policy 为 noeviction 时才改为拒绝写入。',
-  'other-version': '旧版本可能无法加载已保存的键；如果键来自 7.2 之后的 Redis 或 8.1 之后的 Valkey，另一种产品也可能无法加载。请选择能加载所有这些键的服务器。',
-  'lost-primary': '如果有主节点已停止，请先把它的文件夹复制到别处。如果 DBSIZE 显示某个副本持有它的键，请在主节点启动之前在该副本上运行 CLUSTER FAILOVER TAKEOVER，否则副本会复制较旧的状态。如果没有这样的副本，请用主节点自己的文件启动它。trib fix 分给其他主节点的槽不会带上原来的键。',
-  'restart': '在这里重启或更换容器可能丢失键。',
-  'failover': '修改期间，故障转移可能提升一个缺少键的副本。',
-  'new-servers': '如果服务器已有键，请不要改动它们及其文件。复制一份文件，修正并检查后用它启动新服务器：使用单独的项目或命名空间、端口、文件夹和卷，且不含任何旧服务器的地址。停止写入，用 redis-cli --rdb NAME.rdb 保存每个旧主节点（与主节点断开的副本会拒绝该命令：如果键在它那里，请运行 SAVE 并复制文件）。新集群用 slotscope trib restore 读入这些文件所在的文件夹。其他主节点必须以 appendonly no 从它的文件启动；要开启该项，请先用 CONFIG SET，再修改配置。等 DBSIZE 显示所有键都已在新服务器上，才可移除旧服务器。',
-}
 
 const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'no-nodes': () => '这些文件中没有找到 Redis 或 Valkey 服务器。',
@@ -98,8 +81,8 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'create-ends-container': () => '第二次启动时，节点已组成集群，创建命令会失败，容器随即连同其中的服务器一起结束。请仅在 CLUSTER INFO 显示尚未分配槽位时创建。',
   'no-interpreter': (path) => `${path} 不以 #! 开头，容器会因“exec format error”而结束。请把 #!/bin/sh 写在第一行。`,
   'http-probe': (port) => `探针用 HTTP 访问端口 ${port}，而服务器不支持 HTTP，因此永远不会通过。请使用 exec 或 tcpSocket。`,
-  'slots-uncovered': (count) => `16384 个槽中有 ${count} 个没有归属。请运行 slotscope trib fix。`,
-  'slots-failed': (count) => `${count} 个槽属于已故障的主节点。请让副本接管，否则就重新启动它。`,
+  'slots-uncovered': (count) => `16384 个槽中有 ${count} 个没有归属。如果某个已停止的节点持有它们的键，请用原有文件启动它。否则请运行 slotscope trib fix，它会把这些槽分给其他节点，但不带键。`,
+  'slots-failed': (count) => `有 ${count} 个槽属于已故障的主节点。较新的键可能在它上面，也可能在副本上，而所有节点都会复制成为主节点的那一个。请先把它的文件夹复制到别处，再在各副本上运行 SAVE 并复制其文件夹。然后让最新的副本接管，或重新启动它。`,
   'inside-address': (address) => `重定向指向${address === '' ? '容器自己的地址' : ` ${address}`}。${FROM_INSIDE}如有需要，${ANNOUNCE_HOST}`,
   'sentinel-inside-address': (address) => `哨兵告诉客户端的地址是 ${address}。${FROM_INSIDE}`,
   'docker-desktop-name': (host) => `只有 Docker Desktop 自带 ${host} 这个名称。Linux 上需要 extra_hosts，宿主机上的客户端则需要在 hosts 文件中写入它。`,
@@ -183,7 +166,7 @@ export const reviewZh: Wording<typeof reviewEn> = {
     shape: (primaries, replicas, sentinels) => `${primaries} 个主节点，${replicas} 个副本${sentinels === undefined ? '' : `，${sentinels} 个哨兵`}`,
     nodeCount: (count) => `${count} 个节点`,
     finding: ({ code, detail }) => FINDINGS[code](detail),
-    precautions: ({ precautions }) => precautions.map((each) => PRECAUTIONS[each]).join(''),
+    caution: () => '以下建议适用于还没有键的服务器。对已有键的服务器，任何修改或重启都可能丢失键，所以请不要改动它们及其文件。请复制一份文件，修正并检查后用它启动新服务器：使用单独的项目或命名空间、端口、文件夹和卷，且不要写入任何旧服务器的地址。然后停止写入，在“键”页面复制每个数据库；函数和 ACL 用户不会被复制。在每次复制都显示“全部完成”之前，请保留旧服务器。',
     likewise: (details) => `同样的还有：${details.map(inChinese).join('；')}。`,
     nothing: '没有发现问题。',
     notJudged: '未能判断',

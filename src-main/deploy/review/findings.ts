@@ -1,4 +1,3 @@
-import { PRECAUTIONS, precautionsOf, type Safety } from './precautions.ts'
 import type { ProblemCode, ReviewCode, ReviewFinding, UnjudgedCode, WarningCode } from './review-data.ts'
 import { unsetVariablesIn } from './unknown.ts'
 
@@ -66,8 +65,8 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'same-sentinel-id': () => 'These sentinels have the same id, so each takes the others for itself and they never fail over. Remove "sentinel myid".',
   'too-few-replicas': (counts) => `min-replicas-to-write is greater than the number of replicas (${counts}), so the primary refuses all writes.`,
   'http-probe': (port) => `A probe asks port ${port} by HTTP, which the server does not speak, so it will never pass. Use exec or tcpSocket.`,
-  'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. Run slotscope trib fix.`,
-  'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Let a replica take over, or else start it again.`,
+  'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. If a stopped node has their keys, start it with its files. Otherwise run slotscope trib fix, which gives them to others, without keys.`,
+  'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Either it or a replica may have the newer keys, and all will copy the one that leads. First copy its folder away, and after a SAVE those of its replicas. Then let the newest take over, or start it again.`,
 }
 
 const WARNINGS: Wordings<WarningCode> = {
@@ -144,7 +143,6 @@ const LEVELS = [['problem', PROBLEMS], ['warning', WARNINGS], ['unjudged', UNJUD
 
 /** Collects findings. The same one about several nodes becomes one. */
 export class Findings {
-  safety: Safety = { isRestartSafe: true, isAppendOnlySafe: true, hasFailover: false }
   readonly #found = new Map<string, { readonly code: ReviewCode; readonly detail: string; readonly names: Set<string> }>()
 
   add(code: ReviewCode, names: readonly string[], detail: string | number = ''): void {
@@ -185,12 +183,15 @@ export class Findings {
     const byCode = Map.groupBy(this.#found.values(), ({ code }) => code)
     return LEVELS.flatMap(([level, wordings]) => Object.keys(wordings).flatMap((code) => byCode.get(code as ReviewCode) ?? []).map(({ code, detail, names }) => {
       const shown = printable(detail)
-      const precautions = precautionsOf(code, this.safety)
-      const advice = (wordings as Wordings<ReviewCode>)[code](shown)
-      return { code, detail: shown, names: [...names].map(printable), level, precautions, advice, text: [advice, ...precautions.map((each) => PRECAUTIONS[each])].join(' ') }
+      return { code, detail: shown, names: [...names].map(printable), level, text: (wordings as Wordings<ReviewCode>)[code](shown) }
     }))
   }
 }
+
+/** Files don't tell who is primary by now, or which server has the newest keys. So no steps for a change in place could be safe in every case. */
+export const CAUTION = 'The advice below is for servers that hold no keys yet. On others, any edit or restart may lose keys, so leave them and their files as they are. '
+  + 'Start new servers from a corrected and reviewed copy, with their own project or namespace, ports, folders and volumes, and no address of an old server. '
+  + 'Then stop the writes, and copy each database under Keys in the window; functions and ACL users are not copied. Keep the old servers until every copy has ended as Complete.'
 
 /** Text from a file must not control a terminal. What is unknown in it is shown as `?`. */
 export function printable(text: string): string {

@@ -23,11 +23,6 @@ export type UnjudgedCode =
 
 export type ReviewCode = ProblemCode | WarningCode | UnjudgedCode
 
-/** Steps without which following a finding's advice may lose keys. */
-export type Precaution =
-  | 'append-only' | 'new-place' | 'other-settings' | 'first-sync' | 'present-primary' | 'new-cluster' | 'new-address' | 'same-names' | 'eviction' | 'other-version' | 'lost-primary' | 'restart'
-  | 'failover' | 'new-servers'
-
 export interface ReviewFinding {
   readonly code: ReviewCode
   readonly level: 'problem' | 'warning' | 'unjudged'
@@ -35,10 +30,7 @@ export interface ReviewFinding {
   readonly names: readonly string[]
   /** The port, address, path or reason that it is about. */
   readonly detail: string
-  readonly precautions: readonly Precaution[]
   /** What is wrong and what to do, in English. */
-  readonly advice: string
-  /** The same, followed by the precautions. */
   readonly text: string
 }
 
@@ -67,6 +59,8 @@ export interface Review {
   /** undefined if nothing in the files makes a cluster or a replica. `sentinels` is left out where there are none. */
   readonly shape: { readonly primaries: number; readonly replicas: number; readonly sentinels?: number } | undefined
   readonly findings: readonly ReviewFinding[]
+  /** How to follow the findings' advice where servers already hold keys, in English. */
+  readonly caution?: string
   /** Services and containers that are no Redis or Valkey, and were not reviewed. */
   readonly others: readonly string[]
 }

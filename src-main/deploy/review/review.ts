@@ -3,11 +3,10 @@ import type { DeployFile } from '../deploy-data.ts'
 import { announcedHost, checkCluster } from './checks/cluster.ts'
 import { checkExport } from './checks/exports.ts'
 import { checkReplication } from './checks/replication.ts'
-import { safetyOf } from './checks/safety.ts'
 import { checkServers } from './checks/servers.ts'
 import { Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from './deployment.ts'
 import { hasChecksum } from './export-checksum.ts'
-import { printable } from './findings.ts'
+import { CAUTION, printable } from './findings.ts'
 import { OpenedFiles, openedPath, shownPath, withoutMark } from './opened-files.ts'
 import type { Review, ReviewedNode } from './review-data.ts'
 import { followCompose } from './sources/compose.ts'
@@ -61,9 +60,9 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
     const hints = chosen.filter(({ path, text }) => (CHART_VALUES.test(path) && SERVER_VALUES.test(text)) || [NAMES_SERVER, MAKES_CLUSTER, INSTALLS_CHART].some((pattern) => pattern.test(text)))
     deployment.findings.add(hints.length === 0 ? 'no-nodes' : 'no-server-found', hints.map(({ path }) => path))
   }
-  deployment.findings.safety = safetyOf(deployment)
   const nodes = deployment.servers.map((server) => shown(deployment, server, roles.get(server)!))
-  return { kind, nodes, shape: deployment.findings.has('cluster-off') ? cluster : shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
+  const caution = deployment.findings.size === 0 || deployment.findings.has('no-nodes') ? {} : { caution: CAUTION }
+  return { kind, nodes, ...caution, shape: deployment.findings.has('cluster-off') ? cluster : shapeOf(cluster, nodes), findings: deployment.findings.all, others: [...deployment.others].map(printable) }
 }
 
 function followWithinLimits(deployment: Deployment, files: readonly DeployFile[], chosen: readonly DeployFile[]): Review['kind'] {

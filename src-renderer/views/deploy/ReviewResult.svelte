@@ -16,13 +16,13 @@
 </script>
 
 <h3 data-testid="review-shape">{name}<span>{shape === undefined ? text.nodeCount(nodes.length) : text.shape(shape.primaries, shape.replicas, shape.sentinels)}</span></h3>
+{#if review.caution !== undefined}<p data-testid="review-caution">{text.caution(review.caution)}</p>{/if}
 {#each groups as finding, at (at)}
   {#if finding.level === 'unjudged' && groups[at - 1]?.level !== 'unjudged'}<h4 data-testid="review-not-judged">{text.notJudged}</h4>{/if}
   <FindingCard tone={TONES[finding.level]} code={finding.code}>
     <strong>{text.finding(finding)}</strong>
     {#if finding.names.length > 0}<p>{finding.names.join(', ')}</p>{/if}
     {#if finding.details.length > 1}<p>{text.likewise(finding.details.slice(1))}</p>{/if}
-    {#if finding.precautions.length > 0}<p>{text.precautions(finding)}</p>{/if}
   </FindingCard>
 {:else}
   <FindingCard tone="ok" code="none"><strong>{text.nothing}</strong></FindingCard>

@@ -6,35 +6,22 @@ const service = (name: string, command: string, more = ''): string => `  ${name}
 const compose = (...services: string[]): Folder => ({ 'compose.yaml': `services:\n${services.join('')}` })
 const pair = (main: string, copy: string): Folder => ({ 'main.conf': `port 1\n${LOGIN}${main}`, 'copy.conf': `port 2\n${LOGIN}replicaof 127.0.0.1 1\n${copy}` })
 
-it.each<[string, string, string, string[]]>([
-  ['no-persistence', 'dir /a\nsave ""', 'dir /b', ['append-only']],
-  ['no-persistence', 'dir /a\nsave ""', 'dir /a\ndbfilename copy.rdb', ['restart', 'new-servers']],
-  ['same-data-file', 'dir /a', 'dir /a', ['new-place', 'new-servers']],
-  ['replica-cycle', 'dir /a\nreplicaof 127.0.0.1 2', 'dir /b', ['first-sync']],
-  ['refused-setting', 'dir /a\napendonly yes', 'dir /b', ['other-settings']],
-  ['wrong-password', 'dir /a', 'dir /b\nmasterauth other', ['first-sync']],
-  ['tiny-value', 'dir /a\nmaxmemory 4', 'dir /b', []],
-  ['tiny-value', 'dir /a\nmaxmemory 4\nsave ""', 'dir /b', ['restart', 'new-servers']],
-])('gives the advice on %s with the steps that keep the keys', (code, main, copy, precautions) => {
-  expect(reviewOf(pair(main, copy)).findings.find((finding) => finding.code === code)).toMatchObject({ precautions })
+it('cautions against changing servers that hold keys, whenever it has something to say', () => {
+  expect(reviewOf(pair('dir /a\nsave ""', 'dir /b')).caution).toMatch(/leave them and their files as they are.*copy each database/)
+  expect([reviewOf(pair('dir /a', 'dir /b')), reviewOf({ 'compose.yaml': 'services: { web: { image: nginx } }' })].map(({ caution }) => caution)).toEqual([undefined, undefined])
 })
 
 describe('a cluster that may hold keys', () => {
   const cluster = (options: (name: string) => string, more = ''): Folder => compose(...['a', 'b', 'c'].map((name, at) => service(name, `--cluster-enabled yes ${options(name)}`, more.replace('PORT', `700${at}`))))
   const findingOf = (folder: Folder, code: string): unknown => reviewOf(folder).findings.find((finding) => finding.code === code)
 
-  it('announces the host only with both ports, and on new nodes', () => {
-    expect(findingOf(cluster(() => '', ', ports: ["PORT:6379"]'), 'inside-address')).toMatchObject({ advice: expect.stringMatching(/publish .*bus port.*announce-port.*announce-bus-port.*announce-ip/), precautions: ['new-address', 'new-servers'] })
+  it('announces the host only with both ports', () => {
+    expect(findingOf(cluster(() => '', ', ports: ["PORT:6379"]'), 'inside-address')).toMatchObject({ text: expect.stringMatching(/publish .*bus port.*announce-port.*announce-bus-port.*announce-ip/) })
   })
 
-  it('gets no append-only file in a shared folder', () => {
+  it('must not share a snapshot', () => {
     const shared = edited(cluster((name) => `--save '' --cluster-config-file ${name}.conf`), 'compose.yaml', /\.\/\w:/g, './all:')
     expect(found(shared)).toContain('same-data-file a,b,c all/dump.rdb')
-    expect(findingOf(shared, 'no-persistence')).toMatchObject({ precautions: ['restart', 'new-servers'] })
-  })
-
-  it('is not restarted while a replica may be empty', () => {
-    expect(findingOf(cluster(() => '--requirepass a --masterauth b'), 'wrong-password')).toMatchObject({ precautions: ['failover', 'new-servers'] })
   })
 })
 

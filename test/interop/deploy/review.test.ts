@@ -156,46 +156,6 @@ describe.each(ALL_REAL_KINDS)('the settings of %s', (kind) => {
   })
 })
 
-describe.each(ALL_REAL_KINDS)('advice for a primary and a replica of %s that hold keys', (kind) => {
-  it.skipIf(isKindMissing(kind, 'the advice of a review'))('keeps them when it is followed with its precautions', { timeout: 60_000 }, async () => {
-    const main = await freePortRow(2)
-    const [ports, shared] = [[main, main + 1], newFolder()]
-    const ask = async (port: number, ...words: string[]): Promise<string> => (await run(cliProgram(kind), ['-p', String(port), ...words])).stdout
-    const filesWith = (...own: string[]): Record<string, string> => Object.fromEntries(ports.map((port, at) => [`${port}.conf`, `port ${port}\nbind 127.0.0.1\nrepl-diskless-sync-delay 0\n${own[at]}\n`]))
-    const adviceOn = (files: Record<string, string>): string => reviewOf(files).findings.map(({ text }) => text).join()
-    const running = async (files: Record<string, string>, act: () => Promise<unknown>): Promise<void> => {
-      const servers = Object.entries(files).map(([name, text]) => (writeFileSync(join(shared, name), text), start(serverProgram(kind), [name], { cwd: shared })))
-      try {
-        await until('the replica is in sync', async () => (await ask(main + 1, 'info')).includes('link_status:up'))
-        await act()
-      } finally {
-        for (const server of servers) await server.stop('SIGKILL')
-      }
-    }
-    const hasKey = async (): Promise<void> => expect([await ask(main, 'get', 'a'), await ask(main + 1, 'get', 'a')]).toEqual(['kept\n', 'kept\n'])
-    const [one, two, follows] = [newFolder(), newFolder(), `replicaof 127.0.0.1 ${main}`]
-
-    const sharing = filesWith(`dir ${shared}`, `dir ${shared}\n${follows}`)
-    expect(adviceOn(sharing)).toMatch(/its own dir.*--rdb NAME.rdb/)
-    await running(sharing, async () => {
-      await ask(main, 'set', 'a', 'kept')
-      for (const [at, folder] of [one, two].entries()) await ask(ports[at]!, '--rdb', join(folder, 'dump.rdb'))
-    })
-
-    const unsaved = filesWith(`dir ${one}\nsave ""`, `dir ${two}\n${follows}`)
-    expect(adviceOn(unsaved)).toMatch(/Set appendonly yes.*CONFIG SET appendonly yes/)
-    await running(unsaved, async () => {
-      await hasKey()
-      await ask(main, 'config', 'set', 'appendonly', 'yes')
-      await until('the rewrite is over', async () => /aof_rewrite_in_progress:0[^]*aof_rewrite_scheduled:0[^]*aof_last_bgrewrite_status:ok/.test(await ask(main, 'info', 'persistence')))
-    })
-
-    const [full, empty] = [`dir ${one}\nappendonly yes`, `dir ${newFolder()}\n${follows}`]
-    expect(adviceOn(filesWith(`${full}\nreplicaof 127.0.0.1 ${main + 1}`, empty))).toContain('from the one that has the keys')
-    await running(filesWith(full, empty), hasKey)
-  })
-})
-
 it.skipIf(isKubernetesMissing('the manifests of a review'))('the API server refuses the manifests that the review refuses', { timeout: 300_000 }, async () => {
   const [plane, folder] = [new ControlPlane(), newFolder()]
   const apply = (text: string): ReturnType<ControlPlane['shell']> => {
