@@ -11,6 +11,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/there is no such setting/, '没有这个配置项'],
   [/has no such setting/, '没有这个配置项'],
   [/wrong number of arguments/, '参数个数不对'],
+  [/Kustomize patch/, 'Kustomize 补丁'],
   [/unbalanced quotes/, '引号不成对'],
   [/a line of ``` from Markdown is in it/, '其中有 Markdown 的 ``` 行'],
   [/is no address/, '不是地址'],

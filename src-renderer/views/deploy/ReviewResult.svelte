@@ -16,7 +16,7 @@
 </script>
 
 <h3 data-testid="review-shape">{name}<span>{shape === undefined ? text.nodeCount(nodes.length) : text.shape(shape.primaries, shape.replicas, shape.sentinels)}</span></h3>
-{#if review.caution !== undefined}<p data-testid="review-caution">{text.caution(review.caution)}</p>{/if}
+{#if review.caution !== undefined}<p class="others" data-testid="review-caution">{text.caution(review.caution)}</p>{/if}
 {#each groups as finding, at (at)}
   {#if finding.level === 'unjudged' && groups[at - 1]?.level !== 'unjudged'}<h4 data-testid="review-not-judged">{text.notJudged}</h4>{/if}
   <FindingCard tone={TONES[finding.level]} code={finding.code}>
