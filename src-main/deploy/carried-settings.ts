@@ -10,6 +10,8 @@ const OTHER_IN_VALKEY = /^(lazyfree-|replica-lazy-flush$|repl-backlog-size$)/
 const OWN = /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname)$|^bind|^unixsocket|(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync|^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|rdb-del-sync-files)$/
 /** These suit one node, machine or build, or would keep the export's scripts from failing over. */
 const LEFT = /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$|^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/
+/** With 0, a replica that has restarted stands for election however old its keys are, and its primary then copies it. */
+const electsStaleReplica = (name: string, value: string): boolean => name === 'cluster-replica-validity-factor' && value === '0'
 /** A server's words go into files that others run. These can't be more than one line. */
 const PLAIN_VALUE = /^[\w .%$:!+@=-]{0,200}$/
 /** Before 7.0, each line of these takes one group of words. */
@@ -35,7 +37,7 @@ export function carrySettings(values: ReadonlyMap<string, string | undefined>, s
     if (name === undefined) continue
     const value = values.get(name)!
     if (value === (setting.defaultValue ?? '') && !ALWAYS.includes(setting.name) && !(server === 'valkey' && OTHER_IN_VALKEY.test(name))) continue
-    if (LEFT.test(setting.name) || !PLAIN_VALUE.test(value)) left.push(name)
+    if (LEFT.test(setting.name) || electsStaleReplica(setting.name, value) || !PLAIN_VALUE.test(value)) left.push(name)
     else lines.push(...wordsOf(setting, value).map((words) => `${name} ${words}`))
   }
   return { lines, left }

@@ -100,6 +100,12 @@ describe('pods', () => {
     expect(terminationGracePeriodSeconds).toBeGreaterThan(120)
   })
 
+  it('without persistence hold a rollout back until a replica can take over', () => {
+    const choices = { withoutPersistence: true }
+    expect(textOf('kubernetes', PLANNED, choices)).toContain('within $((number > 0 ? 3600 : 60)) hand_over')
+    expect(setOf(PLANNED, choices).spec!.template.spec!.terminationGracePeriodSeconds).toBeGreaterThan(3700)
+  })
+
   it('are ready when the probe script says so, and not at the first PONG', () => {
     expect(setOf(PLANNED).spec!.template.spec!.containers[0]!.readinessProbe!.exec!.command!.join(' ')).toMatch(/probe\.sh ready 6379$/)
   })

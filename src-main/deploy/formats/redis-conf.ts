@@ -54,12 +54,24 @@ is_running() { pid=$(pid_of "$1") && [ "$(field "$HOST:$1" process_id info serve
 
 function startScript({ server }: Deployment, own: readonly PlannedNode[]): DeployFile {
   return clusterScript('start.sh', 'start.sh [PORT...]: starts each node that is not running.', `${ownPorts(own)}
+# A password from the environment is in no file, so another shell would start a node without it.
+[ -n "$REDIS_PASSWORD" ] || ! is_there "$HERE"/data/*/needs-password || fail "These nodes had a password. Put it into secrets/password or REDIS_PASSWORD. To do without one, stop all nodes and remove data/*/needs-password."
 for port in "$@"; do
   check_node "$HOST:$port"
+  ! has "$(ask "$HOST:$port" ping)" '.*AUTH.* without any password configured.*' || fail "$HOST:$port runs without a password. To set one, stop all nodes first."
+done
+
+busy=''
+for port in "$@"; do
   is_running "$port" && continue
-  (cd "$HERE" && mkdir -p "data/$port" log && ./start-node.sh ${server}-server "conf/redis-$port.conf")
+  # A second server would overwrite the pid file of the first.
+  if is_live "$HOST:$port"; then busy="$busy $port"; continue; fi
+  mkdir -p "$HERE/data/$port" "$HERE/log"
+  [ -z "$REDIS_PASSWORD" ] || : > "$HERE/data/$port/needs-password"
+  (cd "$HERE" && ./start-node.sh ${server}-server "conf/redis-$port.conf")
   within 10 is_running "$port" || fail "The node at port $port did not start. Its log ends with: $(tail -n 5 "$HERE/log/redis-$port.log")"
 done
+[ -z "$busy" ] || fail "Nothing was started at these ports, where a server answers that is busy, or is not the one in redis.pid:$busy."
 echo "Started. Logs are in $HERE/log."
 `)
 }
@@ -68,9 +80,13 @@ function stopScript(own: readonly PlannedNode[]): DeployFile {
   return clusterScript('stop.sh', 'stop.sh [PORT...]: stops the nodes that start.sh has started, and waits until they have saved their keys.', `${ownPorts(own)}# A node removes this file when it has saved. It refuses to stop while it cannot save.
 has_stopped() { ! pid_of "$1" >/dev/null || { ask "$HOST:$1" shutdown >/dev/null; false; }; }
 has_ended() { ! kill -0 "$1" 2>/dev/null; }
+has_no_node() { ! is_live "$HOST:$1" || has "$(check_node "$HOST:$1" 2>&1)" 'Another server .*'; }
 
 for port in "$@"; do
-  pid=$(pid_of "$port") && ! has_ended "$pid" || continue
+  if ! pid=$(pid_of "$port") || has_ended "$pid"; then
+    has_no_node "$port" || fail "A server answers at port $port, but data/$port/redis.pid does not name it. If it is this node, run: ./cli.sh -p $port shutdown"
+    continue
+  fi
   check_node "$HOST:$port"
   is_running "$port" || fail "Process $pid does not answer at port $port. If it is no node, remove data/$port/redis.pid."
   wait_for "the node at port $port has stopped" has_stopped "$port"

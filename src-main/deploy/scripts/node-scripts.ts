@@ -126,8 +126,8 @@ sh "$HERE/wait-ready.sh"
 }
 
 export interface StopTimes {
-  /** How long a primary waits for a replica that can take over. */
-  readonly replicaSeconds: number
+  /** How long a primary waits for a replica that can take over: a number, or a word of the shell. */
+  readonly replicaSeconds: number | string
   /** How long the node goes on redirecting clients. */
   readonly drainSeconds: number
 }

@@ -58,20 +58,37 @@ const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*} aof=$(setting appendfilename "$
 aof=\${aof:-appendonly.aof} aof_folder=$folder/\${aof_folder:-appendonlydir}
 # Only the names that the server loads count, not a copy beside them.
 has_aof() { is_there "$aof_folder/$aof.manifest" "$folder/$aof"; }
+snapshot=$(setting dbfilename "$@")
+snapshot=$folder/\${snapshot:-dump.rdb}
+# free_name PREFIX ENDING: a name in the node's folder that no file has, with or without .hold.
+free_name() (name=$folder/$1-$(date +%s).$2; while is_there "$name" "$name.hold"; do name=$name.1; done; echo "$name")
 refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
 [ -s "$STATE" ] || [ "$(setting appendonly "$@")" != yes ] || ! has_aof || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
+  has_aof || [ ! -e "$snapshot" ] || fail "The node in $folder has no append-only file, and would ignore $snapshot and start as an empty primary. If it last ran without one, keep its files: start it with 'appendonly' set to no, set that to yes with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, and set it to yes in the configuration too. Otherwise that snapshot may be old. Restore its files, or move all of them away to let a replica take over."
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
 elif has_stale_aof "$aof_folder"; then
   # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
   for unsaved in "$aof_folder"/temp-*.incr; do
-    aside=$folder/unsynced-$(date +%s).aof
-    while is_there "$aside" "$aside.hold"; do aside=$aside.1; done
+    aside=$(free_name unsynced aof)
     mv "$unsaved" "$aside.hold"
   done
   echo "The node in $folder stopped before it had saved its last sync, so its keys are old. It takes no part in failovers until it has synced. The writes after that sync are in $aside.hold."
+elif [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && ! has_aof && grep -q myself,slave "$STATE"; then
+  # The server would ignore a snapshot, and then overwrite it.
+  aside=$(free_name unsynced rdb).hold
+  if [ -e "$snapshot" ]; then mv "$snapshot" "$aside"; else : > "$aside"; fi
+  echo "The replica in $folder has no append-only file, so it starts empty, and takes no part in failovers until it has synced. Its snapshot, if it had one, is now $aside."
+fi
+`
+
+/** A server loads a snapshot even if it saves none. This follows `REFUSE_WITHOUT_KEYS`. */
+const SET_SNAPSHOT_ASIDE = `if [ -e "$snapshot" ] && [ "$(setting appendonly "$@")" != yes ] && [ -z "$(setting save "$@")" ]; then
+  aside=$(free_name unloaded rdb)
+  mv "$snapshot" "$aside"
+  echo "The node in $folder saves nothing, so $snapshot may be old, and is not loaded. It is now $aside."
 fi
 `
 
@@ -79,7 +96,7 @@ export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing
 
 /** Ends the script if the node at `$STATE` has its keys on disk. */
 export function exitWithKeys({ isPersistent }: Deployment): string {
-  return `${REFUSE_WITHOUT_KEYS}${isPersistent ? '[ ! -s "$STATE" ] || exit 0\n' : ''}`
+  return `${REFUSE_WITHOUT_KEYS}${isPersistent ? '[ ! -s "$STATE" ] || exit 0\n' : SET_SNAPSHOT_ASIDE}`
 }
 
 /** How an operator chooses where the scripts can't. It goes between double quotes of the shell. */
@@ -92,7 +109,7 @@ newest_of() (
   for node in "$@"; do
     state=$(ask "$node" info)
     has "$state" role:slave && has "$state" loading:0 || fail "$node does not answer as a replica, and may have the newest keys."
-    ! has "$state" slave_priority:0 || fail "$node is kept out of failovers by replica-priority 0: it stopped before it had saved its last sync, so its keys are old."
+    ! has "$state" slave_priority:0 || fail "$node is kept out of failovers by replica-priority 0: it stopped before it had saved its last sync, so its keys are old, or it had no append-only file."
     id=$(echo "$state" | sed -n 's/^master_replid://p') offset=$(echo "$state" | sed -n 's/^master_repl_offset://p')
     if [ $# -gt 1 ] && { [ "$id" != "\${history:-$id}" ] || has "$state" master_link_down_since_seconds:-1; }; then
       fail "Nothing shows which of $* has the newest keys: one has restarted, or has copied another primary."

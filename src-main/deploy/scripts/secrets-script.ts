@@ -29,18 +29,23 @@ const PASSWORD = `[ -s secrets/password ] || printf %s "\${REDIS_PASSWORD:-$(od 
 `
 
 function certificates(name: string, names: readonly string[]): string {
-  return String.raw`if [ ! -e secrets/tls.crt ] && [ ! -e secrets/tls.key ] && [ ! -e secrets/ca.crt ]; then
+  return String.raw`if [ ! -e secrets/tls.crt ] && [ ! -e secrets/tls.key ]; then
+  [ -e ca.key ] || [ ! -e secrets/ca.crt ] || { echo 'secrets/tls.crt is missing, and there is no ca.key to sign one with.' >&2; exit 1; }
   work=$(mktemp -d)
   trap 'rm -r "$work"' EXIT
   quietly() { "$@" 2>"$work/errors" || { cat "$work/errors" >&2; exit 1; }; }
   printf 'basicConstraints=critical,CA:TRUE\nkeyUsage=critical,keyCertSign\nsubjectKeyIdentifier=hash\n' > "$work/ca.ext"
   # Nodes are each other's clients, too.
   printf 'subjectAltName=${names.join(',')}\nextendedKeyUsage=serverAuth,clientAuth\nauthorityKeyIdentifier=keyid\n' > "$work/tls.ext"
-  for each in ca tls; do quietly openssl req -newkey rsa:2048 -nodes -subj "/CN=${name} $each" -keyout "$work/$each.key" -out "$work/$each.csr"; done
-  quietly openssl x509 -req -sha256 -days 3650 -in "$work/ca.csr" -extfile "$work/ca.ext" -signkey "$work/ca.key" -out "$work/ca.crt"
-  quietly openssl x509 -req -sha256 -days 825 -in "$work/tls.csr" -extfile "$work/tls.ext" -CA "$work/ca.crt" -CAkey "$work/ca.key" -set_serial 1 -out "$work/tls.crt"
-  cp "$work/ca.key" .
-  cp "$work/ca.crt" "$work/tls.crt" "$work/tls.key" secrets
+  [ -e ca.key ] || { quietly openssl genrsa -out "$work/ca.key" 2048; cp "$work/ca.key" .; }
+  if [ ! -e secrets/ca.crt ]; then
+    quietly openssl req -new -key ca.key -subj "/CN=${name} ca" -out "$work/ca.csr"
+    quietly openssl x509 -req -sha256 -days 3650 -in "$work/ca.csr" -extfile "$work/ca.ext" -signkey ca.key -out "$work/ca.crt"
+    cp "$work/ca.crt" secrets
+  fi
+  quietly openssl req -newkey rsa:2048 -nodes -subj "/CN=${name} tls" -keyout "$work/tls.key" -out "$work/tls.csr"
+  quietly openssl x509 -req -sha256 -days 825 -in "$work/tls.csr" -extfile "$work/tls.ext" -CA secrets/ca.crt -CAkey ca.key -set_serial "0x$(openssl rand -hex 16)" -out "$work/tls.crt"
+  cp "$work/tls.crt" "$work/tls.key" secrets
 fi
 for file in ${TLS_FILES.join(' ')}; do [ -s "secrets/$file" ] || { echo "secrets/$file is missing." >&2; exit 1; }; done
 `

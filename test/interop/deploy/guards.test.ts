@@ -45,6 +45,50 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await shell('kill -9 "$(cat data/7001/redis.pid)"\n./start.sh')
   })
 
+  it('promotes no replica that had only a snapshot, and keeps that snapshot', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD)
+    await untilSays('./cli.sh -p 7001 dbsize', /^1/)
+    await shell('for port in 7000 7001; do ./cli.sh -p $port save; done\n./stop.sh\nrm -r data/*/appendonlydir')
+    expect((await lab.shell('./start.sh')).stderr).toContain('set that to yes with CONFIG SET')
+    expect(await lab.shell('mv data/7000 moved\n./start.sh\n./create-cluster.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('kept out of failovers') as string })
+    await shell('grep -q kept data/7001/unsynced-*.rdb.hold')
+  })
+
+  it('without persistence loads no old snapshot', async () => {
+    const { shell } = await started(...ONE_SHARD, '--replicas', '0', '--no-persistence')
+    expect(await shell('./cli.sh save\n./stop.sh\n./start.sh\ngrep -q kept data/7000/unloaded-*.rdb\n./cli.sh dbsize')).toMatch(/is not loaded[^]*\n0\n$/)
+  })
+
+  it('starts no node without the password that it had, and takes no open node for one that has it', async () => {
+    const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
+    expect((await lab.shell('REDIS_PASSWORD=pw ./start.sh')).stderr).toContain('runs without a password')
+    await shell('export REDIS_PASSWORD=pw\n./stop.sh\n./start.sh\n./stop.sh')
+    expect(await lab.shell('./start.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('had a password') as string })
+  })
+
+  it('starts no second server beside a busy node, and does not say that a running one has stopped', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD, '--replicas', '0')
+    const pid = await shell('cat data/7000/redis.pid')
+    await shell('./cli.sh config set lua-time-limit 10\n./cli.sh eval "while true do end" 0 >/dev/null 2>&1 &')
+    await untilSays('./cli.sh ping', /BUSY/)
+    expect((await lab.shell('./start.sh')).stderr).toContain('Nothing was started')
+    expect(await shell('./cli.sh script kill >/dev/null\ncat data/7000/redis.pid')).toBe(pid)
+    expect(await lab.shell('rm data/7000/redis.pid\n./stop.sh')).toMatchObject({ code: 1, stdout: '' })
+  })
+
+  it('renews its certificate with the CA that it has', async () => {
+    const { shell, exportTo } = await started(...ONE_SHARD, '--replicas', '0')
+    await exportTo('tls', '--with-tls')
+    await shell('cd tls\n./make-secrets.sh\ncp ca.key secrets/ca.crt ..')
+    for (const files of ['tls.*', '*.crt tls.key']) await shell(`cd tls\n(cd secrets; rm ${files})\n./make-secrets.sh\ncmp ca.key ../ca.key\nopenssl verify -CAfile ../ca.crt secrets/tls.crt`)
+  })
+
+  it('leaves out a setting that lets a stale replica be elected', async () => {
+    const { shell } = await started(...ONE_SHARD, '--replicas', '0')
+    await shell(`./cli.sh config set cluster-replica-validity-factor 0\n'${process.execPath}' '${join(import.meta.dirname, '../../../bin/slotscope.js')}' export redis-conf 127.0.0.1:7000 --out again`)
+    expect(await shell('grep -rl validity-factor again/conf again/README.md')).toBe('again/README.md\n')
+  })
+
   it('does not fail over between two slots of a reshard', async () => {
     const { lab, shell } = await started()
     const moving = 'id=$(./cli.sh -p 7001 cluster myid)\nfor slot in $(seq 200); do for port in 7001 7000; do ./cli.sh -p $port cluster setslot $slot node $id; done; sleep 0.2; done >/dev/null 2>&1 &'

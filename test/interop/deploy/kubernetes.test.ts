@@ -223,7 +223,7 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       release.showLogsOnFailure()
       await release.shell(release.lab.steps('Stop')[0]!)
       await until('the pods are gone', () => release.kubelet.pods.length === 0, 200_000)
-      await release.shell(release.lab.steps('Restart')[0]!.replace('kubectl apply', "sed -i 's/replicas: 3/replicas: 2/' shop.yaml\nkubectl apply"))
+      await release.shell(release.lab.steps('Restart')[0]!.replace(/^kubectl wait .*/, "sed -i 's/replicas: 3/replicas: 2/' shop.yaml"))
       expect(await release.application.countKeys()).toBe(1000)
     })
   })

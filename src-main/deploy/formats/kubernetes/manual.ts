@@ -16,6 +16,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     ...(tls === undefined ? [] : [`kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`]),
   ]
   const apply = [`kubectl apply -f ${name}.yaml`, `kubectl rollout status statefulset ${selector} --timeout=15m`]
+  const whenReady = (command: string): string[] => [`kubectl wait --for=condition=Ready pod ${selector} --timeout=5m &&`, `  ${command} &&`, `  ${apply[1]!}`]
   return {
     start: [
       `Each pod gets ${memory} of memory, and a volume of ${storage} from the default storage class. The pods create the cluster when all of them run.${mayShareHosts === true || hostCount === 1 ? '' : ` Those of a shard never share a host, so some stay Pending with fewer than ${hostCount} hosts; for a trial on one, export with \`--allow-shared-hosts\`.`}`,
@@ -26,13 +27,13 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
       `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The network policies admit this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
     ],
     change: [
-      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops.`,
-      apply,
+      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops. Begin only while all pods are ready, because Kubernetes also deletes a primary whose replica is not. ${isPersistent ? 'Its slots are then down until it is back.' : 'That primary then stays Terminating, and serves its keys, for up to an hour: bring the replica back in that time, or the keys are lost.'}`,
+      whenReady(apply[0]!),
       'After you edit the ConfigMap by hand and apply it, or renew a certificate, restart the pods in the same way:',
-      [`kubectl rollout restart statefulset ${selector}`, apply[1]!],
+      whenReady(`kubectl rollout restart statefulset ${selector}`),
       'Another number of replicas or shards alone restarts no pod. A pod that is removed first hands its slots to one that stays, so apply fewer replicas only while all pods are ready. Then remove the old ids with `slotscope trib forget`, and delete the volume claims of those pods. If a shard is left without a primary, apply the earlier file: the last writes may be on such a volume.',
     ],
-    stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.`],
+    stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`],
     recover: [
       `A pod with a new volume joins its shard as a replica; remove its old id with \`slotscope trib forget\`. If it was the primary, a replica takes over. Where it is not certain which has the newest keys, none does, and the log of the new pod says so. ${CHOOSE_BY_HAND}.`,
       'If all volumes of a shard are lost, no empty pod takes its slots by itself. Restore a volume if you can. To give the keys up, wait until all pods run, and list the nodes that are gone. Check that each was a pod of that shard:',

@@ -1,7 +1,7 @@
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
-import { preStopScript, cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
+import { preStopScript, cliScript, probeScript, startNodeScript, type StopTimes, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
 import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, exitWithKeys, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY, SPARES_REPLICAS } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
@@ -9,7 +9,20 @@ import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 /** A StatefulSet replaces a replica that is gone, so its primary waits for it. */
 const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
 /** Time for pre-stop.sh to fail over, and for the server to save. A long rewrite of the append-only file is cut off. */
-export const GRACE_SECONDS = 180
+const GRACE_SECONDS = 180
+/**
+ * A rollout deletes a pod whether or not those with lower numbers are ready, and only the hook can hold it back. Without persistence, that wait is all that keeps the keys.
+ * The first pod needs none: a rollout waits for all others, and it is the last primary when the whole shard stops.
+ */
+const HOLD_SECONDS = 3600
+
+export function graceSeconds({ isPersistent }: Deployment): number {
+  return GRACE_SECONDS + (isPersistent ? 0 : HOLD_SECONDS)
+}
+
+function stopTimes({ isPersistent }: Deployment): StopTimes {
+  return isPersistent ? STOP_TIMES : { ...STOP_TIMES, replicaSeconds: `$((number > 0 ? ${HOLD_SECONDS} : ${STOP_TIMES.replicaSeconds}))` }
+}
 
 /** With the times above, the wait fits into the grace period. */
 const WAIT_FOR_TURN = `# An apply can remove a shard's last pods and replace another one at the same moment. So pods that stop together do it from the highest number down,
@@ -40,7 +53,7 @@ export function podScripts(deployment: Deployment): DeployFile[] {
     allowSyncsScript(),
     JOIN,
     probeScript(),
-    preStopScript(STOP_TIMES, WAIT_FOR_TURN),
+    preStopScript(stopTimes(deployment), WAIT_FOR_TURN),
     cliScript('127.0.0.1', '"${SELF##*:}"', '. "$HERE/pods.sh"\n'),
     podsScript(deployment),
     commonScript(deployment, TLS_FOLDER),

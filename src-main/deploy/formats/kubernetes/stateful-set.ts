@@ -1,7 +1,7 @@
 import type { Deployment } from '../../deployment.ts'
 import { asOptions, IMAGE_UID, portLines } from '../common-text.ts'
 import { CONF_FOLDER, namesOf, PORTS, portsOf, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
-import { GRACE_SECONDS } from './pod-scripts.ts'
+import { graceSeconds } from './pod-scripts.ts'
 import type { Sized } from './sizes.ts'
 
 const EXPORTER_IMAGE = 'oliver006/redis_exporter:v1.83.0'
@@ -25,7 +25,7 @@ export function statefulSet(deployment: Deployment, shard: number, sized: Sized,
     enableServiceLinks: false,
     // The pod's pause process is then the first, and collects the processes that scripts leave behind.
     shareProcessNamespace: true,
-    terminationGracePeriodSeconds: GRACE_SECONDS,
+    terminationGracePeriodSeconds: graceSeconds(deployment),
     securityContext: POD_SECURITY,
     affinity: { podAntiAffinity: antiAffinity(labels, layout.mayShareHosts === true) },
     // Pods with the same number are primaries at the same time, and no host should have most of those.
