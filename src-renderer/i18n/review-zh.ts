@@ -167,7 +167,7 @@ export const reviewZh: Wording<typeof reviewEn> = {
     shape: (primaries, replicas, sentinels) => `${primaries} 个主节点，${replicas} 个副本${sentinels === undefined ? '' : `，${sentinels} 个哨兵`}`,
     nodeCount: (count) => `${count} 个节点`,
     finding: ({ code, detail }) => FINDINGS[code](detail),
-    caution: () => '以下建议适用于还没有键的服务器。对已有键的服务器，任何修改或重启都可能丢失键，所以请不要改动它们及其文件。请复制一份文件，修正并检查后用它启动新服务器：使用单独的项目或命名空间、端口、文件夹和卷，且不要写入任何旧服务器的地址。然后停止写入，在“键”页面复制每个数据库；函数和 ACL 用户不会被复制。在每次复制都显示“全部完成”之前，请保留旧服务器。',
+    caution: () => '以下建议适用于还没有键的服务器。对已有键的服务器，任何修改或重启都可能丢失键，所以请不要改动它们及其文件。请复制一份文件，修正并检查后用它启动新服务器：使用单独的项目或命名空间、端口、文件夹和卷，且不要写入任何旧服务器的地址。然后停止写入，在“键”页面复制每个数据库；函数、搜索索引和 ACL 用户不会被复制。在每次复制都显示“全部完成”之前，请保留旧服务器。',
     likewise: (details) => `同样的还有：${details.map(inChinese).join('；')}。`,
     nothing: '没有发现问题。',
     notJudged: '未能判断',

@@ -191,7 +191,7 @@ export class Findings {
 /** Files don't tell who is primary by now, or which server has the newest keys. So no steps for a change in place could be safe in every case. */
 export const CAUTION = 'The advice below is for servers that hold no keys yet. On others, any edit or restart may lose keys, so leave them and their files as they are. '
   + 'Start new servers from a corrected and reviewed copy, with their own project or namespace, ports, folders and volumes, and no address of an old server. '
-  + 'Then stop the writes, and copy each database under Keys in the window; functions and ACL users are not copied. Keep the old servers until every copy has ended as Complete.'
+  + 'Then stop the writes, and copy each database under Keys in the window; functions, search indexes and ACL users are not copied. Keep the old servers until every copy has ended as Complete.'
 
 /** Text from a file must not control a terminal. What is unknown in it is shown as `?`. */
 export function printable(text: string): string {

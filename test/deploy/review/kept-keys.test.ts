@@ -39,6 +39,10 @@ describe('roles after a failover', () => {
 
   it('are kept in files that the servers can rewrite', () => expect(found(kept)).toEqual([]))
 
+  it('are not judged with servers that a sentinel remembers', () => {
+    expect(found({ ...kept, 'a/sentinel.conf': `${watch}sentinel known-replica shop 10.0.0.9 6379\n` })).toEqual(['unread-part a sentinel known-replica'])
+  })
+
   it.each<[string, string, boolean]>([
     ['/data/redis.conf --replicaof main 6379', './copy:/data', false],
     ['/data/redis.conf', './copy/redis.conf:/data/redis.conf', false],
@@ -58,4 +62,19 @@ it('warns of a cluster whose nodes all get new addresses', () => {
 
 it.each<[string, string[]]>([['64M', ['replica-memory copy 64 MiB']], ['1G', []]])('compares a replica\'s limit of %s with its primary\'s size', (limit, findings) => {
   expect(found(compose(service('main', '--maxmemory 800mb'), service('copy', '--replicaof main 6379', `, mem_limit: ${limit}`)))).toEqual(findings)
+})
+
+it('knows that the wrapper of Redis Stack overrides the dir of a file', () => {
+  const files = { ...compose('  a: { image: redis/redis-stack-server, command: redis-stack-server /data/a.conf, volumes: ["./a:/data"] }\n'), 'a/a.conf': `${LOGIN}dir /data\n` }
+  expect(found(files).join()).toContain('keys-not-kept a /var/lib/redis-stack')
+})
+
+it('does not judge the number of replicas where more may join from outside', () => {
+  const files = compose(service('main', '--min-replicas-to-write 3'), service('copy', '--replicaof main 6379'), 'networks: { default: { external: true, name: shared } }\n')
+  expect(found(files)).toContain('unread-part main min-replicas-to-write 3')
+})
+
+it('takes a volume with a hostPath', () => {
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: "redis:7.4", volumeMounts: [{ name: d, mountPath: /data }] }], volumes: [{ name: d, hostPath: { path: /d } }] }\n'
+  expect(found({ 'pod.yaml': pod }).join()).not.toContain('refused-manifest')
 })

@@ -33,7 +33,7 @@ describe('slotscope review', () => {
     ['kubernetes', 1, /^cache-5 {2}port 6379[^]*\[ERR\] cache: .*spec.selector/m],
     ['all-in-one-image', 0, /announces 127.0.0.1:24806[^]*Primaries: 3. Replicas: 3./, /Nothing here creates/],
     ['bitnami-hostname', 1, /announces localhost:24801[^]*does not start without REDIS_NODES/, /Redirects/],
-    ['template-beside', 0, /Primaries: 3. Replicas: 3.\n\[NOT JUDGED\] redis.conf: The deployment that was reviewed starts no server/, /Nothing is wrong/],
+    ['template-beside', 0, /Primaries: 3. Replicas: 3.\nThe advice below .*\n\[NOT JUDGED\] redis.conf: The deployment that was reviewed starts no server/, /Nothing is wrong/],
     ['nodes-conf/nodes.conf', 1, /slots 8192-16383[^]*\[ERR\] 22222222: 8192 slots belong to a primary that has failed/],
     ['entrypoint-script', 0, /^shard3 {2}port 7103[^]*\/srv\/cache\/config → config/m],
   ])('%s', async (input, exitCode, said, notSaid = /^$/) => {

@@ -44,7 +44,10 @@ export function checkReplication(deployment: Deployment): Roles {
   const roles: Roles = new Map(servers.map((server) => [server, roleOf(server)]))
   for (const [server, role] of roles) {
     const [needed, count] = [Number(valueOf(server, 'min-replicas-to-write')), [...primaryOf.values()].filter((primary) => primary === server).length]
-    if (role === 'primary' && !isOpen && server.startedBy !== undefined && !deployment.hasOutsiders && needed > count) findings.add('too-few-replicas', [server.name], `${needed} > ${count}`)
+    if (role === 'primary' && !isOpen && server.startedBy !== undefined && needed > count) {
+      if (deployment.hasOutsiders) findings.add('unread-part', [server.name], `min-replicas-to-write ${needed}`)
+      else findings.add('too-few-replicas', [server.name], `${needed} > ${count}`)
+    }
   }
   // A sentinel may make any replica the primary.
   const mayLead = (role: ReviewedNode['role']): boolean => role === 'primary' || role === 'cluster' || (role === 'replica' && watches.length > 0)
@@ -99,6 +102,8 @@ function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {
   const { findings } = deployment
   const monitors = sentinel.sentinelLines.filter(([option, ...words]) => option === 'monitor' && words.length >= 4)
   if (monitors.length === 0 && sentinel.isWhole && !findings.has('refused-setting')) findings.add('monitors-nothing', [sentinel.name])
+  // A sentinel reconfigures the servers that it remembers, which may be those of an earlier deployment.
+  for (const option of ['known-replica', 'known-slave', 'known-sentinel']) if (sentinelOption(sentinel, option) !== undefined) deployment.findings.add('unread-part', [sentinel.name], `sentinel ${option}`)
   checkOwnAddress(deployment, sentinel, sentinelOption(sentinel, 'announce-ip')?.[0], sentinelOption(sentinel, 'announce-port')?.[0])
   return monitors.map(([, group = '', host = '', port = '', quorum = '']) => {
     const resolves = isBefore(sentinel.version, 602) || !sentinel.isWhole || asciiLower(sentinelOption(sentinel, 'resolve-hostnames')?.[0] ?? 'no') !== 'no'
@@ -140,7 +145,10 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
   // A file that nothing starts may be copied to several machines.
   const isCounted = watches.every(({ sentinel, group }) => sentinel.startedBy !== undefined && !isUnknown(group)) && deployment.servers.every(({ isWhole }) => isWhole)
   const tooHigh = watches.find(({ quorum }) => quorum > watches.length)
-  if (tooHigh !== undefined && isCounted && !deployment.hasOutsiders) findings.add('quorum-too-high', names, `${tooHigh.quorum} > ${watches.length}`)
+  if (tooHigh !== undefined && isCounted) {
+    if (deployment.hasOutsiders) findings.add('unread-part', names, `quorum ${tooHigh.quorum}`)
+    else findings.add('quorum-too-high', names, `${tooHigh.quorum} > ${watches.length}`)
+  }
   else if (watches.length < 3 && !isUnknown(watches[0]!.group)) findings.add('few-sentinels', names, watches.length)
   for (const [id, same] of Map.groupBy(watches, ({ sentinel }) => sentinelOption(sentinel, 'myid')?.[0])) {
     if (id !== undefined && !isUnknown(id) && same.length > 1) findings.add('same-sentinel-id', same.map(({ sentinel }) => sentinel.name))

@@ -24,7 +24,7 @@ export function stackServer(machine: Machine, call: Call): Status {
   const fileCount = Number(call.args[0]?.startsWith('-') === false)
   // RedisInsight may listen beside it.
   machine.setup.place.published.splice(0, Infinity, ...machine.setup.place.published.filter(({ port }) => port !== 8001))
-  return machine.follow(['redis-server', ...call.args.slice(0, fileCount), '--protected-mode', 'no', '--daemonize', 'no', ...call.args.slice(fileCount)], call)
+  return machine.follow(['redis-server', ...call.args.slice(0, fileCount), '--dir', '/var/lib/redis-stack', '--protected-mode', 'no', '--daemonize', 'no', ...call.args.slice(fileCount)], call)
 }
 
 /** grokzen/redis-cluster: a whole cluster in one container. */

@@ -120,7 +120,7 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
     const { dataFile, stateFile, snapshotFile } = server
     // Without a mount and without a setting for it, nobody has asked to keep the keys.
     const isAskedToKeep = (isOn(server, 'appendonly') || server.directives.has('save')) && image.family === 'official' && container.hasOtherMounts !== true
-    const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !(image.family === 'official' && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store }) => isPersistent === true && store !== deployment.opened))
+    const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !(['official', 'stack'].includes(image.family) && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store, target }) => isPersistent === true && (store !== deployment.opened || (image.family === 'stack' && target === '/data'))))
     const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
     // Turning persistence on would not be enough here.
     if (dataFile === undefined && snapshotFile?.isPersistent === false && place.kind === 'pod' && !isReported && !server.directives.has('replicaof')) findings.add('keys-not-kept', [name], snapshotFile.seenPath)

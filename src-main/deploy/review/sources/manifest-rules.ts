@@ -40,8 +40,8 @@ const VALUES: readonly (readonly [path: RegExp, test: Test])[] = [
   [/\.(replicas|\w+Seconds|\w+Threshold|\w+Limit(?<!sizeLimit)|runAs(User|Group)|fsGroup|supplementalGroups|(node|host|end)Port|weight|maxSkew|partition|completions|parallelism|seconds|ttlSecondsAfterFinished)$/, Number.isInteger],
   [/\.(readOnly\w*|optional|runAsNonRoot|privileged|allowPrivilegeEscalation|stdin(Once)?|tty|host(Network|PID|IPC)|publishNotReadyAddresses|automountServiceAccountToken|enableServiceLinks|shareProcessNamespace|immutable)$/, (value) => typeof value === 'boolean'],
   [/\.protocol$/, matching(/^(TCP|UDP|SCTP|)$/)],
-  [/\.(\w*[nN]ame|namespace|image|key|value|values|path|\w+Path|workingDir|clusterIP|exec\.command|operator|effect|topologyKey|\w+Policy(?<!RetentionPolicy|resizePolicy|FailurePolicy|successPolicy)|type|medium|accessModes|add|drop)$/, isText],
-  [/\.(metadata|spec|template|selector|resources|requests|limits|securityContext|affinity|\w+Probe|exec|valueFrom|\w+Ref|configMap|secret|emptyDir|persistentVolumeClaim|\w*[cC]ontainers|ports|env|envFrom|volumes|volumeMounts|tolerations|imagePullSecrets)$/, isMapping],
+  [/\.(\w*[nN]ame|namespace|image|key|value|values|path|\w+Path(?<!hostPath)|workingDir|clusterIP|exec\.command|operator|effect|topologyKey|\w+Policy(?<!RetentionPolicy|resizePolicy|FailurePolicy|successPolicy)|type|medium|accessModes|add|drop)$/, isText],
+  [/\.(metadata|spec|template|selector|resources|requests|limits|securityContext|affinity|\w+Probe|exec|valueFrom|\w+Ref|configMap|secret|emptyDir|hostPath|persistentVolumeClaim|\w*[cC]ontainers|ports|env|envFrom|volumes|volumeMounts|tolerations|imagePullSecrets)$/, isMapping],
 ]
 
 const LISTS = /\.(containers|initContainers|command|args|ports|env|envFrom|volumes|volumeMounts|volumeClaimTemplates|accessModes|items|sources|tolerations|imagePullSecrets|matchExpressions|values|add|drop|supplementalGroups|topologySpreadConstraints)$/
