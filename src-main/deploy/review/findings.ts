@@ -71,7 +71,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
 
 const WARNINGS: Wordings<WarningCode> = {
   'inside-address': (address) => `Redirects name ${address || 'the container\'s own address'}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines. For those, ${ANNOUNCE_HOST}`,
-  'sentinel-inside-address': (address) => `Sentinel gives clients ${address}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines.`,
+  'sentinel-inside-address': (address) => `Sentinel gives clients ${address}, or the container's IP address in place of a name. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines.`,
   'docker-desktop-name': (host) => `Only Docker Desktop knows ${host} by itself. On Linux it needs extra_hosts, and clients on the host need it in their hosts file.`,
   'open-to-all': (place) => `There is no password, and anybody who reaches the machine can connect. ${setPassword(place)}`,
   'ignored-password': () => 'requirepass has no effect: an aclfile or a "user default" line replaces it. Give the user default its password there.',
@@ -190,8 +190,8 @@ export class Findings {
 
 /** Files don't tell who is primary by now, or which server has the newest keys. So no steps for a change in place could be safe in every case. */
 export const CAUTION = 'The advice below is for servers that hold no keys yet. On others, any edit or restart may lose keys, so leave them and their files as they are. '
-  + 'Start new servers from a corrected and reviewed copy, with their own project or namespace, ports, folders and volumes, and no address of an old server. '
-  + 'Then stop the writes, and copy each database under Keys in the window; functions, search indexes and ACL users are not copied. Keep the old servers until every copy has ended as Complete.'
+  + 'Start new servers from a corrected and reviewed copy, with their own project or namespace, names of containers and units, ports, folders and volumes, and no address of an old server. '
+  + 'Then stop the writes, and copy each database under Keys in the window, also what only a writable replica has; functions, search indexes and ACL users are not copied. Keep the old servers until every copy has ended as Complete.'
 
 /** Text from a file must not control a terminal. What is unknown in it is shown as `?`. */
 export function printable(text: string): string {

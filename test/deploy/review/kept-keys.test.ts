@@ -78,3 +78,12 @@ it('takes a volume with a hostPath', () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: "redis:7.4", volumeMounts: [{ name: d, mountPath: /data }] }], volumes: [{ name: d, hostPath: { path: /d } }] }\n'
   expect(found({ 'pod.yaml': pod }).join()).not.toContain('refused-manifest')
 })
+
+it('misses the volume of a Redis Stack that is asked to keep its keys', () => {
+  expect(found(compose('  a: { image: redis/redis-stack, environment: { REDIS_ARGS: --appendonly yes } }\n')).join()).toContain('keys-not-kept a /data')
+})
+
+it('does not guess the folder of an unknown image', () => {
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: redis-patched, command: [redis-server, --appendonly, "yes"], volumeMounts: [{ name: d, mountPath: /data }] }], volumes: [{ name: d, hostPath: { path: /d } }] }\n'
+  expect(found({ 'pod.yaml': pod }).filter((finding) => /^(keys-not-kept|unknown-image)/.test(finding))).toEqual([expect.stringMatching(/^unknown-image/)])
+})

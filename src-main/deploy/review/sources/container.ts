@@ -119,12 +119,16 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
   for (const server of servers) {
     const { dataFile, stateFile, snapshotFile } = server
     // Without a mount and without a setting for it, nobody has asked to keep the keys.
-    const isAskedToKeep = (isOn(server, 'appendonly') || server.directives.has('save')) && image.family === 'official' && container.hasOtherMounts !== true
+    const isAskedToKeep = (isOn(server, 'appendonly') || server.directives.has('save')) && ['official', 'stack'].includes(image.family) && container.hasOtherMounts !== true
     const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !(['official', 'stack'].includes(image.family) && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store, target }) => isPersistent === true && (store !== deployment.opened || (image.family === 'stack' && target === '/data'))))
     const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
     // Turning persistence on would not be enough here.
     if (dataFile === undefined && snapshotFile?.isPersistent === false && place.kind === 'pod' && !isReported && !server.directives.has('replicaof')) findings.add('keys-not-kept', [name], snapshotFile.seenPath)
-    if (dataFile?.isPersistent === false && !isInContainer && !isReported && !findings.has('read-only-data')) findings.add('keys-not-kept', [name], dataFile.seenPath)
+    // An unknown image has a WORKDIR of its own.
+    const isFolderGuessed = image.family === 'other' && container.folder === undefined && !server.directives.has('dir')
+    if (dataFile?.isPersistent !== false || isInContainer || isReported || findings.has('read-only-data')) continue
+    if (isFolderGuessed) findings.add('unknown-image', [name], image.name)
+    else findings.add('keys-not-kept', [name], dataFile.seenPath)
   }
   checkMemory(container, machine)
   for (const { field, words } of container.probes) if (words.length > 0 && machine.needsShell(words[0]!)) findings.add('unread-part', [name], `${field}: #!`)
