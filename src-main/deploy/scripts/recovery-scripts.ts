@@ -84,20 +84,24 @@ elif [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && ! has_aof && g
 fi
 `
 
-/** A server loads a snapshot even if it saves none. This follows `REFUSE_WITHOUT_KEYS`. */
-const SET_SNAPSHOT_ASIDE = `if [ -e "$snapshot" ] && [ "$(setting appendonly "$@")" != yes ] && [ -z "$(setting save "$@")" ]; then
+export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
+
+/** Ends the script if the node at `$STATE` has its keys on disk. Its settings may have been edited since the export, so those of this start decide. */
+export const EXIT_WITH_KEYS = `${REFUSE_WITHOUT_KEYS}if [ "$(setting appendonly "$@")" != yes ] && has_aof; then
+  # It falls behind from now on, and a later start must not take it for current.
+  aside=$(free_name unloaded aof)
+  if [ -e "$aof_folder/$aof.manifest" ]; then mv "$aof_folder" "$aside"; else mv "$folder/$aof" "$aside"; fi
+  echo "The node in $folder starts without its append-only file, which is now $aside."
+fi
+# Without any save line, a server makes snapshots. It loads one even if it makes none.
+if [ "$(setting appendonly "$@")" = yes ] || [ -n "$(setting save "$@")" ] || ! grep -q '^ *save ' "$2"; then
+  [ ! -s "$STATE" ] || exit 0
+elif [ -e "$snapshot" ]; then
   aside=$(free_name unloaded rdb)
   mv "$snapshot" "$aside"
   echo "The node in $folder saves nothing, so $snapshot may be old, and is not loaded. It is now $aside."
 fi
 `
-
-export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
-
-/** Ends the script if the node at `$STATE` has its keys on disk. */
-export function exitWithKeys({ isPersistent }: Deployment): string {
-  return `${REFUSE_WITHOUT_KEYS}${isPersistent ? '[ ! -s "$STATE" ] || exit 0\n' : SET_SNAPSHOT_ASIDE}`
-}
 
 /** How an operator chooses where the scripts can't. It goes between double quotes of the shell. */
 export const CHOOSE_BY_HAND = 'Save the files of the replicas, and compare their logs, the times of their append-only files, and keys that you know (READONLY, then GET). If the shard still has no primary, run CLUSTER FAILOVER TAKEOVER on the newest: the others then copy it'
@@ -207,7 +211,7 @@ STATE=\${dir:-.}/nodes.conf
 # These are the exit codes of timeout, from coreutils and BusyBox.
 cli -h "$HOST" -p "$PORT" ping >/dev/null 2>&1 </dev/null || case $? in 124 | 143) fail "$SELF neither answers nor refuses connections. The node may still be running." ;; esac
 
-${exitWithKeys(deployment)}
+${EXIT_WITH_KEYS}
 ${PROMOTE_NEWEST}
 ${SPARES_REPLICAS}
 is_orphan() (state=$(ask "$1" info) && has "$state" "master_host:$HOST" && has "$state" "master_port:$PORT" && has "$state" 'db[0-9]*:keys=.*')

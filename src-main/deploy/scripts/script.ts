@@ -77,7 +77,7 @@ is_in_sync() (
 # has_no_rewrite INFO
 has_no_rewrite() { has "$1" aof_rewrite_in_progress:0 && has "$1" aof_rewrite_scheduled:0; }
 # After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
-is_ready() (is_in_sync "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || has_no_rewrite "$state"; })
+is_ready() (is_in_sync "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || { has_no_rewrite "$state" && has "$state" aof_last_bgrewrite_status:ok; }; })
 
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }

@@ -45,6 +45,20 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await shell('kill -9 "$(cat data/7001/redis.pid)"\n./start.sh')
   })
 
+  it('promotes no replica over a primary that has got an append-only file since the export', async () => {
+    const { shell, untilSays } = await started(...ONE_SHARD, '--no-persistence')
+    await shell('sed -i "s/^appendonly no/appendonly yes/" conf/*\nfor port in 7000 7001; do ./cli.sh -p $port config set appendonly yes; done')
+    for (const port of [7000, 7001]) await untilSays(`./cli.sh -p ${port} info persistence`, /aof_rewrite_in_progress:0[^]*aof_rewrite_scheduled:0/)
+    await shell('./stop.sh 7001\n./cli.sh set b later\n./stop.sh 7000\n./start.sh 7001\nWAIT_SECONDS=5 ./start.sh 7000')
+    await untilSays('./cli.sh -p 7000 get b', /^later/)
+  })
+
+  it('loads no append-only file that a node has run without', async () => {
+    const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
+    await shell('./cli.sh save\n./stop.sh\nsed -i "s/^appendonly yes/appendonly no/" conf/*\n./start.sh\n./wait-ready.sh\n./cli.sh set b later\n./stop.sh\ngrep -rq kept data/7000/unloaded-*.aof')
+    expect(await lab.shell('sed -i "s/^appendonly no/appendonly yes/" conf/*\n./start.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('set that to yes with CONFIG SET') as string })
+  })
+
   it('promotes no replica that had only a snapshot, and keeps that snapshot', async () => {
     const { lab, shell, untilSays } = await started(...ONE_SHARD)
     await untilSays('./cli.sh -p 7001 dbsize', /^1/)

@@ -2,7 +2,7 @@ import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import { preStopScript, cliScript, probeScript, startNodeScript, type StopTimes, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
-import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, exitWithKeys, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY, SPARES_REPLICAS } from '../../scripts/recovery-scripts.ts'
+import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, EXIT_WITH_KEYS, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY, SPARES_REPLICAS } from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 
@@ -49,7 +49,7 @@ within 90 has_turn || echo 'A pod with a higher number is still stopping.'
 export function podScripts(deployment: Deployment): DeployFile[] {
   return [
     startNodeScript(`${deployment.layout.name}.$POD_NAMESPACE`, `sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
-    beforeStartScript(deployment),
+    beforeStartScript(),
     allowSyncsScript(),
     JOIN,
     probeScript(),
@@ -87,11 +87,11 @@ node_of() (
   return { path: 'pods.sh', text }
 }
 
-function beforeStartScript(deployment: Deployment): DeployFile {
+function beforeStartScript(): DeployFile {
   return clusterScript('before-start.sh', BEFORE_START_PURPOSE, `. "$HERE/pods.sh"
 STATE=/data/nodes.conf
 
-${exitWithKeys(deployment)}
+${EXIT_WITH_KEYS}
 ${PROMOTE_NEWEST}
 mates() { for mate in $(other_pods "$SHARD"); do node_of "$mate" || return 1; done; }
 

@@ -78,7 +78,9 @@ function metricsContainer(deployment: Deployment, shard: number): unknown {
   const ports = portsOf(shard)
   // It talks to its own pod over loopback, for which the certificate need not be made.
   const tlsValues = { REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true', REDIS_EXPORTER_TLS_CLIENT_CERT_FILE: `${TLS_FOLDER}/tls.crt`, REDIS_EXPORTER_TLS_CLIENT_KEY_FILE: `${TLS_FOLDER}/tls.key` }
-  const values = deployment.tls === undefined ? { REDIS_ADDR: `redis://127.0.0.1:${ports.client}` } : { REDIS_ADDR: `rediss://127.0.0.1:${ports.client}`, ...tlsValues }
+  const target = deployment.tls === undefined ? { REDIS_ADDR: `redis://127.0.0.1:${ports.client}` } : { REDIS_ADDR: `rediss://127.0.0.1:${ports.client}`, ...tlsValues }
+  // With /scrape, any caller could read keys, or have the password sent to a server of its own.
+  const values = { ...target, REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT: 'true' }
   return {
     name: 'metrics',
     image: EXPORTER_IMAGE,
