@@ -1,5 +1,6 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import { fieldMap } from '../../explorer/key-spec.ts'
 import { readPortions } from '../read-portions.ts'
 import type { TribNode } from '../trib-node.ts'
 import { sendToHolder } from './send-to-holder.ts'
@@ -91,8 +92,13 @@ function valueText(type: Bytes, reply: RespValue): string {
   if (items === undefined) return replyBytes(reply) ?? JSON.stringify(reply.type)
   if (type === 'stream') return streamText(items)
   const texts = items.map((item) => replyBytes(item) ?? '')
-  const units = type === 'hash' ? pairs(texts) : texts
+  const units = type === 'hash' ? pairs(texts) : type === 'zset' ? texts.map((text, i) => (i % 2 === 0 ? text : scoreText(text))) : texts
   return JSON.stringify(type === 'hash' || type === 'set' ? units.sort() : units)
+}
+
+/** Before 7.2, servers write every score with 17 digits. */
+function scoreText(text: string): string {
+  return Number.isNaN(Number(text)) ? text : String(Number(text))
 }
 
 function pairs(texts: readonly string[]): string[] {
@@ -101,12 +107,18 @@ function pairs(texts: readonly string[]): string[] {
 
 /** Fields that differ between a primary and its replica, or from one moment to the next, although nobody has changed the stream. */
 const PASSING = new Set(['radix-tree-keys', 'radix-tree-nodes', 'seen-time', 'active-time', 'entries-read', 'lag'])
+/** Fields that only newer servers have, and that follow from the others. */
+const DERIVED = new Set(['recorded-first-entry-id', 'nacked-count'])
+/** What a newer server says of a stream that an older one has made. */
+const DEFAULTS = new Set(['max-deleted-entry-id 0-0', 'idmp-duration 100', 'idmp-maxsize 100', 'pids-tracked 0', 'iids-tracked 0', 'iids-added 0', 'iids-duplicates 0'])
 
 /** The fields of a stream, of one of its groups, or of a consumer, as a text. */
 function streamText(fields: readonly RespValue[]): string {
+  const allAdded = `entries-added ${replyBytes(fieldMap({ type: 'array', items: fields }).get('length'))}`
   const texts = fields.flatMap((value, i) => {
     const name = replyBytes(fields[i - 1]) ?? ''
-    if (i % 2 === 0 || PASSING.has(name)) return []
+    const pair = `${name} ${replyBytes(value)}`
+    if (i % 2 === 0 || PASSING.has(name) || DERIVED.has(name) || DEFAULTS.has(pair) || pair === allAdded) return []
     const parts = name === 'groups' || name === 'consumers' ? replyItems(value) : undefined
     return [[name, parts === undefined ? plainText(value) : parts.map((part) => streamText(replyItems(part) ?? []))]]
   })

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../../engine/bytes.ts'
+import { FOOTER_BYTES } from '../../../engine/replication/rdb/payload-facts.ts'
 import { keepAside, unusedFolder } from '../../backup/keep-aside.ts'
 import { readKeys } from '../../backup/key-reader.ts'
 import { readPortions } from '../../read-portions.ts'
@@ -12,8 +13,6 @@ import { lostWritesWarning } from './live-words.ts'
 import { readCopies } from './read-copies.ts'
 
 const BATCH = 500
-/** A payload of DUMP ends with the server's version of RDB and a checksum. */
-const FOOTER_BYTES = 10
 
 type Parts = Omit<CopierParts, 'replace'>
 
