@@ -16,6 +16,8 @@ export interface NodeKeys {
   readonly bySlot: ReadonlyMap<number, number>
   /** Keys that are in the node's total and in no slot's count. Since 8.4, Redis says 0 for slots that a node neither serves nor imports. */
   readonly hiddenCount: number
+  /** So many more may be hidden: where the count is no transaction, keys that clients delete meanwhile cancel out hidden ones. */
+  readonly doubtCount?: number | undefined
 }
 
 /** Without a transaction, clients write between the counts. The smallest difference of this many looks is the one to trust. */
@@ -35,13 +37,14 @@ export type Waiting = Pick<OperationContext, 'onEvent'> & Partial<Pick<Operation
 export async function readNodeKeys(node: TribNode, myself: ClusterNodeLine): Promise<NodeKeys> {
   const served = servedSlots(myself)
   const bySlot = new Map<number, number>()
-  let hiddenCount = 0
+  let [hiddenCount, doubtCount] = [0, 0]
   for (const database of await inEachDatabase(node)) {
     const keys = await readDatabase(database, served)
     for (const [slot, count] of keys.bySlot) bySlot.set(slot, (bySlot.get(slot) ?? 0) + count)
     hiddenCount += keys.hiddenCount
+    doubtCount += keys.doubtCount ?? 0
   }
-  return { bySlot, hiddenCount }
+  return { bySlot, hiddenCount, doubtCount }
 }
 
 /** How many of these keys belong to slots that the node neither serves nor imports. No client can reach them. */
@@ -92,11 +95,17 @@ async function readDatabase(node: TribNode, served: readonly number[]): Promise<
   if (keys.hiddenCount === 0) return keys
   const all = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
   let best = await look(node, all, isAtomic)
+  let mostCount = mostHidden(best.keys)
   for (let count = 1; count < LOOKS && !best.isExact && best.keys.hiddenCount > 0; count++) {
     const next = await look(node, all, false)
+    mostCount = Math.max(mostCount, mostHidden(next.keys))
     if (next.keys.hiddenCount < best.keys.hiddenCount) best = next
   }
-  return best.keys
+  return { ...best.keys, doubtCount: mostCount - best.keys.hiddenCount }
+}
+
+function mostHidden({ hiddenCount, doubtCount = 0 }: NodeKeys): number {
+  return hiddenCount + doubtCount
 }
 
 /** Queued commands count as used memory, and a full node would evict keys for them. */
@@ -116,7 +125,9 @@ async function look(node: TribNode, slots: readonly number[], isAtomic: boolean)
   if (exact !== undefined) return { keys: keysOf(node, slots, exact.slice(1), Number(textOrRefuse(exact[0]!, node, 'DBSIZE'))), isExact: true }
   const before = await totalOf(node)
   const replies = await sendInPortions(node, counting)
-  return { keys: keysOf(node, slots, replies, Math.min(before, await totalOf(node))), isExact: false }
+  const after = await totalOf(node)
+  const [least, most] = [keysOf(node, slots, replies, Math.min(before, after)), keysOf(node, slots, replies, Math.max(before, after))]
+  return { keys: { ...least, doubtCount: most.hiddenCount - least.hiddenCount }, isExact: false }
 }
 
 function keysOf(node: TribNode, slots: readonly number[], replies: readonly RespValue[], totalCount: number): NodeKeys {

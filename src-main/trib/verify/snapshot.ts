@@ -20,6 +20,8 @@ export interface NodeSnapshot {
   readonly servesSlots: boolean
   /** Keys of slots that it neither serves nor imports. */
   readonly strayCount: number
+  /** It may have so many more of those. */
+  readonly doubtCount?: number | undefined
   /** Keys that are in no slot's count: it hides them, or only some slots were counted. */
   readonly hiddenCount: number
   /** The names of its function libraries; undefined if this user may not list them. */
@@ -66,10 +68,10 @@ export async function takeSnapshot(holders: readonly Holder[], scope: SnapshotSc
 async function countAt(holder: Holder, slots: readonly number[] | undefined): Promise<Counted> {
   const { node, myself } = holder
   const keys = slots === undefined ? await readNodeKeys(node, myself) : await countSome(node, slots)
-  const { bySlot, hiddenCount } = keys
+  const { bySlot, hiddenCount, doubtCount } = keys
   const keyCount = [...bySlot.values()].reduce((sum, count) => sum + count, hiddenCount)
   const libraries = await librariesIfListed(node)
-  return { holder, bySlot, facts: { nodeId: myself.nodeId, name: node.name, keyCount, servesSlots: myself.slotRanges.length > 0, hiddenCount, strayCount: strayCountOf(keys, myself), libraries: libraries && [...libraries.keys()] } }
+  return { holder, bySlot, facts: { nodeId: myself.nodeId, name: node.name, keyCount, servesSlots: myself.slotRanges.length > 0, hiddenCount, strayCount: strayCountOf(keys, myself), doubtCount, libraries: libraries && [...libraries.keys()] } }
 }
 
 async function countSome(node: TribNode, slots: readonly number[]): Promise<NodeKeys> {

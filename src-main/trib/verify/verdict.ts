@@ -99,7 +99,8 @@ export function newlyHiddenCount({ before, after }: Evidence): number {
 }
 
 function strandedKeys({ before, after, strays }: Evidence): number {
-  const [earlier, now] = [before, after].map(({ nodes }) => sumOf(nodes.map((node) => node.strayCount))) as [number, number]
+  const earlier = sumOf(before.nodes.map(({ strayCount, doubtCount = 0 }) => strayCount + doubtCount))
+  const now = sumOf(after.nodes.map(({ strayCount }) => strayCount))
   return strays === 'any' ? 0 : Math.max(0, now - (strays === 'none' ? 0 : earlier))
 }
 
