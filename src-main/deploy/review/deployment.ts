@@ -31,6 +31,8 @@ export interface Place {
   readonly routes: { readonly name: string; readonly port: number; readonly targetPort: number; readonly isExposed: boolean }[]
   /** The profiles of Compose in which alone it is started. */
   readonly profiles?: string
+  /** The service of which `deploy.replicas` makes it a copy. Swarm lets such copies share a published port. */
+  readonly copyOf?: string | undefined
   /** The address of its machine, where the files are for several. */
   readonly machineIp?: string | undefined
   readonly namespace?: string | undefined
@@ -190,6 +192,11 @@ export function bytesOf(server: Settings, name: string): number {
 
 export function isOn(server: Pick<Settings, 'directives'>, name: string): boolean {
   return asciiLower(valueOf(server, name)) === 'yes'
+}
+
+/** Such an image may hold a server of any age. */
+export function hasUnknownImage({ isInContainer, version }: Server): boolean {
+  return isInContainer && version === undefined
 }
 
 export function isClustered(server: Settings): boolean {

@@ -52,6 +52,8 @@ export class Machine implements System {
   askedCount = 0
   /** While a probe is read: the servers of its container, which are taken to answer. */
   probed: readonly Server[] | undefined
+  /** While a probe is read: all ports on which its place listens, if they are known. */
+  openPorts: readonly number[] | undefined
   /** The first script that may have stopped before the present command. */
   #stoppedScript: string | undefined
   /** How often it has come to a point that it may not get beyond. */

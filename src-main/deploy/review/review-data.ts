@@ -15,6 +15,7 @@ export type WarningCode =
   | 'same-data-file' | 'failing-command' | 'state-not-kept' | 'node-failing' | 'open-slot' | 'older-replica' | 'keys-not-kept' | 'removes-data' | 'old-state'
   | 'no-persistence' | 'tiny-value' | 'over-memory-limit' | 'no-maxmemory' | 'create-repeats' | 'repeated-key' | 'old-compose' | 'same-volume-folder' | 'no-masterauth-yet'
   | 'ignored-password' | 'open-user' | 'mixed-servers' | 'named-after-container' | 'roles-not-kept' | 'addresses-not-kept' | 'replica-memory' | 'taken-variables'
+  | 'probe-asks-nobody' | 'sentinel-hostname-if-new' | 'protected-mode-if-new' | 'only-in-swarm' | 'pod-address' | 'same-host-path'
 
 /** A part that the review did not understand, and so says nothing about. */
 export type UnjudgedCode =

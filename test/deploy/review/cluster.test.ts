@@ -147,8 +147,8 @@ ${[0, 1, 2].map((n) => `  r${n}:\n    <<: *node\n    command: sh -c "redis-serve
 
   it('in two networks that Docker keeps apart, or twice in the host\'s', () => {
     const node = (place: string): string => `{ image: redis, command: --cluster-enabled yes --requirepass x --masterauth x, ${place} }`
-    expect(found(compose(`networks: { one: {}, two: {} }\nservices:\n  a: ${node('networks: [one]')}\n  b: ${node('networks: [two]')}`))).toEqual(['no-common-network a,b', 'not-created'])
-    expect(found(compose(`services:\n  a: ${node('network_mode: host')}\n  b: ${node('network_mode: host')}`))).toEqual(['same-port a,b 6379', 'same-port a,b 16379', 'not-created'])
+    expect(found(compose(`networks: { one: {}, two: {} }\nservices:\n  a: ${node('networks: [one]')}\n  b: ${node('networks: [two]')}`))).toEqual(['no-common-network a,b', 'not-created --askpass'])
+    expect(found(compose(`services:\n  a: ${node('network_mode: host')}\n  b: ${node('network_mode: host')}`))).toEqual(['same-port a,b 6379', 'same-port a,b 16379', 'not-created --askpass'])
   })
 
   it('created from the host at published ports, where the containers cannot meet', () => {

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
-import { bytesOf, type Creation, type Deployment, isClustered, isStandIn, portsOf, type Server, valueOf } from '../deployment.ts'
+import { bytesOf, type Creation, type Deployment, isClustered, isOn, isStandIn, portsOf, type Server, valueOf } from '../deployment.ts'
 import type { Review, ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
@@ -28,7 +28,7 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
   for (const [address, same] of Map.groupBy(announced, (each) => each.address)) if (same.length > 1 && !/⟦|NaN/.test(address) && !isOwnMachine(splitAddress(address).host)) findings.add('same-address', same.map(({ name }) => name), address)
   const shape = deployment.creations.map((creation) => checkCreation(deployment, creation))[0] ?? shapeByCommands(deployment)
   const mayBeCreated = deployment.creations.length > 0 || findings.has('unknown-command', 'unread-script', 'unknown-image', 'no-server-found')
-  if (shape === undefined && servers.some(isClustered) && !mayBeCreated) findings.add('not-created', [])
+  if (shape === undefined && servers.some(isClustered) && !mayBeCreated) findings.add('not-created', [], createOptions(servers.filter(isClustered)))
   // Without replicas, nobody needs masterauth yet; one that is wrong is still worth knowing.
   const mayAllBePrimaries = shape === undefined && nodes.length < 6
   for (const node of nodes) {
@@ -41,6 +41,18 @@ export function checkCluster(deployment: Deployment): Review['shape'] {
     if (bytesOf(largest!, 'maxmemory') > bytesOf(node, 'maxmemory')) checkReplicaMemory(deployment, node, largest!)
   }
   return shape
+}
+
+/** What `trib create` needs for these nodes. From six on, there are enough for three primaries with a replica each. */
+function createOptions(nodes: readonly Server[]): string {
+  const first = nodes[0]!
+  const replicasEach = nodes.length % 2 === 1 && nodes.length % 3 === 0 ? 2 : 1
+  const isDefaultOff = first.users?.some(([user, ...rules]) => user === 'default' && !rules.includes('on')) === true
+  const usesTls = isOn(first, 'tls-cluster') || valueOf(first, 'port') === '0'
+  return [
+    nodes.length >= 6 && `--replicas ${replicasEach}`, isDefaultOff && '--user NAME', first.isWhole && accepts(first, NO_LOGIN) !== true && '--askpass',
+    usesTls && '--tls --cacert FILE', usesTls && !/^(no|optional)$/i.test(valueOf(first, 'tls-auth-clients') ?? '') && '--cert FILE --key FILE',
+  ].filter(Boolean).join(' ')
 }
 
 function knowsOthers({ stateFile }: Server): boolean {
@@ -95,7 +107,15 @@ function checkNode(deployment: Deployment, node: Server, nodes: readonly Server[
   const isOthers = !isInside && deployment.places.some((other) => isAddressOf(other, ip))
   if (isOthers || (place.kind === 'pod' && !isInside) || (isInside && announcedPort !== port && place.published.length === 0)) return checkAnnounced(deployment, node, `${ip || place.ip}:${announcedPort}`)
   if (place.kind === 'container') checkContainer(deployment, node, !isInside)
-  else if (place.routes.some(({ isExposed }) => isExposed)) findings.add('unread-part', [name], 'NodePort / LoadBalancer')
+  else if (place.routes.some(({ isExposed }) => isExposed)) checkExposedPod(deployment, node)
+}
+
+function checkExposedPod(deployment: Deployment, node: Server): void {
+  const host = announcedHost(deployment, node)
+  const isForClients = node.place.routes.some(({ isExposed, targetPort }) => isExposed && targetPort === portsOf(node).port)
+  const hasClientAddress = [...node.directives.keys()].some((name) => /^cluster-(announce-client|preferred-endpoint-type)/.test(name))
+  if (isForClients && !hasClientAddress && (host === '' || isAddressOf(node.place, host))) deployment.findings.add('pod-address', [node.name])
+  else deployment.findings.add('unread-part', [node.name], 'NodePort / LoadBalancer')
 }
 
 /** An address that a server gives for itself must lead to it. */

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { greatest } from '../../../engine/extremes.ts'
-import { type Deployment, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
+import { type Deployment, hasUnknownImage, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
 import type { ReviewedNode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown, PERHAPS } from '../unknown.ts'
@@ -107,13 +107,20 @@ function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {
   checkOwnAddress(deployment, sentinel, sentinelOption(sentinel, 'announce-ip')?.[0], sentinelOption(sentinel, 'announce-port')?.[0])
   return monitors.map(([, group = '', host = '', port = '', quorum = '']) => {
     const resolves = isBefore(sentinel.version, 602) || !sentinel.isWhole || asciiLower(sentinelOption(sentinel, 'resolve-hostnames')?.[0] ?? 'no') !== 'no'
-    if (isIP(host) === 0 && !isUnknown(host) && !resolves) findings.add('sentinel-hostname', [sentinel.name], host)
+    if (isIP(host) === 0 && !isUnknown(host) && !resolves) findings.add(hasUnknownImage(sentinel) ? 'sentinel-hostname-if-new' : 'sentinel-hostname', [sentinel.name], host)
     const primary = serverAt(deployment, sentinel, `${host}:${port}`, 'unknown-primary')
     if (primary?.isSentinel === true) findings.add('unknown-primary', [sentinel.name], `${host}:${port}`)
     const isPublished = sentinel.place.published.some((each) => each.port === portsOf(sentinel).port)
-    if (isPublished && primary?.place.kind === 'container' && isAddressOf(primary.place, host)) findings.add('sentinel-inside-address', [sentinel.name], `${host}:${port}`)
+    if (isPublished && primary?.place.kind === 'container' && isAddressOf(primary.place, host)) findings.add('sentinel-inside-address', [sentinel.name], givenAddress(sentinel, host, port))
     return { sentinel, group, host, quorum: Number(quorum), primary: primary?.isSentinel === true ? undefined : primary }
   })
+}
+
+/** What Sentinel tells clients of a primary; empty for the IP address that it has looked up. */
+function givenAddress(sentinel: Server, host: string, port: string): string {
+  const keepsName = sentinelOption(sentinel, 'announce-hostnames')?.[0] ?? 'no'
+  if (isIP(host) !== 0 || asciiLower(keepsName) === 'yes') return `${host}:${port}`
+  return sentinel.isWhole && !isUnknown(keepsName) ? '' : `?:${port}`
 }
 
 /** Sentinels connect to the address that a replica or another sentinel announces. */

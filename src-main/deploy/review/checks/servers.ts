@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import { isLoopback } from '../../../explorer/address.ts'
-import { bytesOf, type Deployment, isClustered, isOn, isStandIn, listeningPorts, type Ping, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
+import { bytesOf, type Deployment, hasUnknownImage, isClustered, isOn, isStandIn, listeningPorts, type Ping, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
 import { shownPath } from '../opened-files.ts'
 import type { ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
@@ -108,11 +108,17 @@ function checkListening(deployment: Deployment, server: Server): void {
   if (accepts(server, NO_LOGIN) !== true) return
   const mode = valueOf(server, 'protected-mode')?.replace(/^yes$/i, 'yes')
   // Before Redis 7, a `bind` line turns protected mode off.
-  if (mode === 'yes' && !(server.directives.has('bind') && isBefore(server.version, 700))) return isAsked ? findings.add('protected-mode', [name], passwordPlace(server)) : undefined
+  if (mode === 'yes' && !(server.directives.has('bind') && isBefore(server.version, 700))) return isAsked ? reportProtectedMode(deployment, server) : undefined
   if (mode === undefined) return findings.add('unknown-value', [name], 'protected-mode')
   const isExposed = place.kind === 'host' || place.published.some(({ hostIp }) => !isLoopback(hostIp.replace(/[[\]]/g, ''))) || place.routes.some(({ isExposed: is }) => is)
   const needsCertificate = valueOf(server, 'port') === '0' && valueOf(server, 'tls-auth-clients') !== 'no'
   if (isExposed && !needsCertificate) findings.add('open-to-all', [name], passwordPlace(server))
+}
+
+function reportProtectedMode({ findings }: Deployment, server: Server): void {
+  // An image that demands a password, or leave to do without, settles protected mode with either.
+  if (findings.has('image-variable') && findings.all.some(({ code, names, detail }) => code === 'image-variable' && detail.includes('PASSWORD') && names.includes(server.startedBy ?? ''))) return
+  findings.add(server.directives.has('bind') && hasUnknownImage(server) ? 'protected-mode-if-new' : 'protected-mode', [server.name], passwordPlace(server))
 }
 
 function checkPublished({ servers, findings }: Deployment, place: Place): void {
@@ -127,13 +133,14 @@ function checkPublished({ servers, findings }: Deployment, place: Place): void {
 
 function checkPorts({ servers, places, findings, host: theHost }: Deployment): void {
   const taken = [
-    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp || (place.machineIp ?? ''), port: hostPort, name: place.name, isStarted: true, profiles: place.profiles }))),
-    ...servers.filter(({ isWhole, startedBy }) => isWhole || startedBy !== undefined).flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined, profiles: undefined }))),
+    ...places.flatMap((place) => place.published.map(({ hostIp, hostPort }) => ({ place: theHost, host: hostIp || (place.machineIp ?? ''), port: hostPort, name: place.name, isStarted: true, profiles: place.profiles, copyOf: place.copyOf }))),
+    ...servers.filter(({ isWhole, startedBy }) => isWhole || startedBy !== undefined).flatMap((server) => listeningPorts(server).map((port) => ({ place: server.place, host: server.startedBy === undefined ? machineOf(server) : (boundHosts(server).find((host) => !isLoopback(host)) ?? ''), port, name: server.name, isStarted: server.startedBy !== undefined, profiles: undefined, copyOf: undefined }))),
   ]
   for (const same of Map.groupBy(taken.filter(({ port }) => port > 0), ({ place, port }) => `${place.name} ${port}`).values()) {
     const clashing = same.filter((one) => same.some((other) => other.name !== one.name && (!one.profiles || !other.profiles || one.profiles === other.profiles) && (one.host === other.host || one.host === '' || other.host === '')))
     const mayBeApart = clashing.every(({ isStarted, host }) => !isStarted && host === '') && (clashing.length > 2 || clashing.length === servers.length || servers.some((server) => !isClustered(server)))
-    if (clashing.length > 0) findings.add(mayBeApart ? 'which-machine' : 'same-port', clashing.map(({ name }) => name), same[0]!.port)
+    if (clashing.length > 0 && clashing.every(({ copyOf }) => copyOf !== undefined && copyOf === clashing[0]!.copyOf)) findings.add('only-in-swarm', clashing.map(({ name }) => name), `ports: ${same[0]!.port}`)
+    else if (clashing.length > 0) findings.add(mayBeApart ? 'which-machine' : 'same-port', clashing.map(({ name }) => name), same[0]!.port)
   }
   const fixed = places.flatMap((place) => [...place.networks].filter(([, ip]) => ip !== undefined && !isUnknown(ip)).map(([network, ip]) => ({ network, ip: ip!, name: place.name })))
   for (const same of Map.groupBy(fixed, ({ network, ip }) => `${network} ${ip}`).values()) if (same.length > 1) findings.add('same-address', same.map(({ name }) => name), same[0]!.ip)
@@ -146,9 +153,9 @@ function checkSharedFiles({ servers, findings }: Deployment, key: 'stateFile' | 
     // Files that name different addresses are for different machines.
     const machine = (server: Server): string => (server.isInContainer || isLoopback(machineOf(server)) ? '' : machineOf(server) || (findings.has('which-machine') ? server.name : ''))
     for (const same of Map.groupBy(ofStore, (server) => `${machine(server)} ${server[key]!.path}`).values()) {
-      const { store, path } = same[0]![key]!
+      const { store, path, seenPath } = same[0]![key]!
       const code = same.length > 1 ? codeOf(same) : undefined
-      if (code !== undefined) findings.add(code, same.map(({ name }) => name), store.name === '' || same[0]!.place === same[1]!.place ? shownPath(path) : store.name + path)
+      if (code !== undefined) findings.add(code, same.map(({ name }) => name), store.name === '' ? shownPath(path) : same.every(({ startedBy }) => startedBy === same[0]!.startedBy) ? seenPath : store.name + path)
     }
   }
 }

@@ -132,6 +132,7 @@ function bitnamiSentinel(machine: Machine, call: Call, variables: BitnamiVariabl
     ['sentinel', 'auth-pass', group, variables.get('MASTER_PASSWORD')], ['sentinel', 'auth-user', group, variables.get('MASTER_USER')],
     ['sentinel', 'announce-ip', variables.get('SENTINEL_ANNOUNCE_IP')], ['sentinel', 'announce-port', variables.get('SENTINEL_ANNOUNCE_PORT')],
     ['sentinel', 'resolve-hostnames', isBefore(machine.setup.image!.version, 602) ? undefined : (variables.get('SENTINEL_RESOLVE_HOSTNAMES') ?? 'yes')],
+    ['sentinel', 'announce-hostnames', isBefore(machine.setup.image!.version, 602) ? undefined : variables.get('SENTINEL_ANNOUNCE_HOSTNAMES')],
   ])
   call.files.own.put('/opt/bitnami/sentinel.conf', { text: lines.map((words) => words.map((word) => quoted(bytesFromText(word))).join(' ')).join('\n') })
   return machine.follow([`${server}-sentinel`, '/opt/bitnami/sentinel.conf', ...call.args], call)

@@ -67,6 +67,7 @@ function ask(machine: Machine, call: Call, { host, port, command, options }: Que
   const hasAddress = !options.has('-s') && !options.has('-u')
   const isOwn = hasAddress && (isLoopback(host) || host === hostname || isAddressOf(place, host))
   if (isOwn) machine.askedPorts.push(Number(port))
+  if (isOwn && Number(port) > 0 && machine.openPorts?.includes(Number(port)) === false) return false
   const server = machine.probed?.find((each) => isOwn && answersAt(each, Number(port), usesTls))
   if (server !== undefined) {
     const isLetIn = login !== undefined && accepts(server, login) === true

@@ -52,7 +52,8 @@ export const BUILTINS: ReadonlyMap<string, Program> = new Map(Object.entries<Pro
   'false': () => false,
   [TRUE_OR_FALSE]: () => undefined,
   'test': (call) => holds(call.args, call, false),
-  '[': (call) => holds(call.args.slice(0, -1), call, false),
+  // Without its closing word, as in `[ a = b]`, it fails.
+  '[': (call) => (call.args.at(-1) === ']' ? holds(call.args.slice(0, -1), call, false) : isUnknown(call.args.at(-1) ?? '') && undefined),
   'cd': succeeding(({ args, scope }) => (scope.folder = args.at(-1) === '-' ? scope.get('OLDPWD') : (scope.set('OLDPWD', scope.folder), posix.resolve(scope.folder, args.at(-1) ?? '/')))),
   'pushd': succeeding(({ args, scope }) => (scope.set('DIRSTACK', [scope.folder, ...(scope.list('DIRSTACK') ?? [])]), (scope.folder = posix.resolve(scope.folder, args[0] ?? '')))),
   'popd': succeeding(({ scope }) => ((scope.folder = scope.get('DIRSTACK') || scope.folder), scope.set('DIRSTACK', scope.list('DIRSTACK')?.slice(1) ?? []))),

@@ -112,7 +112,10 @@ function checkNames({ findings }: Deployment, { name, fields }: Service, service
   const undeclared = (key: string, names: readonly string[]): string[] => names.filter((each) => each !== 'default' && !isUnknown(each) && !Object.hasOwn(fieldsOf(compose[key]), each)).map((each) => `${key}: ${each}`)
   const volumes = listOf(fields['volumes']).map(volumeOf).map(({ source }) => source).filter((source) => /^\w[\w.-]*$/.test(source))
   const isWhole = compose['services'] !== undefined && compose['include'] === undefined
-  const isNamedTwice = fields['container_name'] !== undefined && services.some((other) => other.name !== name && other.fields['container_name'] === fields['container_name'] && other.fields['profiles'] === undefined)
+  const namesakes = services.filter((other) => fields['container_name'] !== undefined && other.name !== name && other.fields['container_name'] === fields['container_name'] && other.fields['profiles'] === undefined)
+  // Swarm ignores container_name.
+  const isNamedTwice = namesakes.some((other) => other.fields['x-service'] !== fields['x-service'] || at(fields, 'deploy.replicas') === undefined)
+  if (namesakes.length > 0 && !isNamedTwice) findings.add('only-in-swarm', [name], `container_name: ${textOf(fields['container_name'])}`)
   const refused = [
     ...Object.keys(fields).filter((key) => !SERVICE_KEY.test(key)),
     ...(isWhole ? [...undeclared('networks', keysOf(fields['networks'])), ...undeclared('volumes', volumes), ...undeclared('services', keysOf(fields['depends_on']))] : []),

@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import type { DeployFile } from '../../deploy-data.ts'
 import { type Deployment, listeningPorts, type Place } from '../deployment.ts'
 import { Findings } from '../findings.ts'
@@ -20,6 +21,11 @@ const WORKLOADS: ReadonlyMap<string, readonly [template: string, apiVersion: str
 const OTHER_KINDS: ReadonlyMap<string, string> = new Map([
   ...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'Namespace', 'PersistentVolume', 'PersistentVolumeClaim'].map((kind) => [kind, 'v1'] as const),
   ['PodDisruptionBudget', 'policy/v1'], ['NetworkPolicy', 'networking.k8s.io/v1'],
+])
+/** Kinds of which only the API version is checked. Their alpha and beta versions were removed in Kubernetes 1.22. */
+const STABLE_VERSIONS: ReadonlyMap<string, string> = new Map([
+  ['StorageClass', 'storage.k8s.io/v1'], ['Ingress', 'networking.k8s.io/v1'],
+  ...['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'].map((kind) => [kind, 'rbac.authorization.k8s.io/v1'] as const),
 ])
 
 export function isManifest({ path, text }: DeployFile): boolean {
@@ -54,6 +60,7 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
   const involved = new Set([...deployment.servers, ...deployment.creations, ...deployment.roleCommands].map(({ place }) => place))
   const peers = pods.filter(({ place }) => involved.has(place))
   if (peers.length > 1) checkVolumes(deployment, own)
+  checkHostPaths(deployment, peers)
   for (const object of own) {
     const kind = textOf(object['kind'])
     if (peers.length > 0) checkOtherObject(object, deployment.findings)
@@ -67,6 +74,8 @@ export function followManifests(docker: Docker, files: readonly DeployFile[], ar
 
 function checkOtherObject(object: Fields, findings: Findings): void {
   const [kind, given] = [textOf(object['kind']), textOf(object['apiVersion'])]
+  const stable = STABLE_VERSIONS.get(kind)
+  if (stable !== undefined && /^(extensions|[a-z.]+\.k8s\.io)\/v1(alpha|beta)\d$/.test(given)) findings.add('refused-manifest', [nameOf(object)], `apiVersion: ${given} → ${stable}`)
   const apiVersion = OTHER_KINDS.get(kind)
   // Other controllers have kinds with the same names.
   if (apiVersion === undefined || /\.(?!k8s\.io\/|io\/)/.test(given)) return
@@ -80,6 +89,17 @@ function checkVolumes({ findings }: Deployment, objects: readonly Fields[]): voi
   const folderOf = (volume: Fields): string => ['nfs.server', 'nfs.path', 'hostPath.path'].map((key) => textOf(at(volume, `spec.${key}`))).filter((part) => part !== '').join(':')
   const volumes = objects.filter((object) => object['kind'] === 'PersistentVolume' && at(object, 'spec.nodeAffinity') === undefined && folderOf(object) !== '')
   for (const [folder, same] of Map.groupBy(volumes, folderOf)) if (same.length > 1) findings.add('same-volume-folder', same.map(nameOf), folder)
+}
+
+/** Pods that nothing keeps apart may get the same node, and with it the same files. */
+function checkHostPaths({ findings, servers }: Deployment, pods: readonly Pod[]): void {
+  const free = pods.filter(({ spec }) => !/"(affinity|nodeName|nodeSelector|topologySpreadConstraints|hostPort|hostNetwork|subPathExpr)":/.test(JSON.stringify(spec)))
+  const kept = free.flatMap(({ place, spec }) => servers.filter((server) => server.place === place).flatMap(({ name, stateFile, dataFile }) => {
+    const file = stateFile ?? dataFile
+    const folder = textOf(at(listOf(spec['volumes']).find((volume) => at(volume, 'name') === file?.store.name), 'hostPath.path'))
+    return file === undefined || folder === '' || isUnknown(file.path) ? [] : [{ name, place, path: posix.join(folder, file.path) }]
+  }))
+  for (const [path, same] of Map.groupBy(kept, (each) => each.path)) if (same.some(({ place }) => place !== same[0]!.place)) findings.add('same-host-path', same.map(({ name }) => name), path)
 }
 
 /** Quotas, policies and the objects of other controllers may keep pods from starting, or change them. */

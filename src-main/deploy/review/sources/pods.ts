@@ -50,6 +50,8 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
     for (const field of [...refusedFields(container, spec, words[0] ?? ''), ...refusedResources(container), ...missingKeys(container, objects), ...(image.family === 'official' && dockerfile === '' ? refusedUser(container, spec) : [])]) findings.add('refused-manifest', [name], field)
     for (const field of unreadFields(container, spec)) findings.add('unread-part', [name], field)
     if (!onlySleeps(at(container, 'lifecycle.preStop'))) findings.add('run-time-step', [name], 'preStop')
+    const startsNothing = dockerfile !== '' && words.length === 0 && image.family === 'system'
+    if (startsNothing) findings.add('no-server-found', [name])
     const mounts = mountsOf(container, volumes, (volume) => findings.add('refused-manifest', [name], `volumeMounts: ${volume}`))
     const hadOthers = place.hasOthers
     const machine = followContainer(docker.deployment, {
@@ -59,7 +61,7 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
       probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
       memoryLimitBytes: amountOf(container, 'limits.memory') || NaN,
       readOnlyField: at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,
-      isSuspect: [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
+      isSuspect: startsNothing || [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
     })
     if (!pod.keepsName) checkPodName(docker.deployment.findings, container, machine)
     // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.

@@ -13,13 +13,15 @@ export interface Probe {
  */
 export function checkProbe({ field, words }: Probe, { servers, findings, setup }: Machine, prober: Machine): void {
   if (words.length === 0 || words[0] === 'NONE') return
-  const listening = servers.flatMap(listeningPorts)
+  const listening = setup.deployment.servers.filter(({ place }) => place === setup.place).flatMap(listeningPorts)
   // What is missing of the server's settings has been reported.
-  if (listening.some(Number.isNaN) || servers.some(({ isWhole }) => !isWhole)) return
+  if (servers.flatMap(listeningPorts).some(Number.isNaN) || servers.some(({ isWhole }) => !isWhole)) return
   prober.probed = servers
-  const passes = prober.follow(words) === true && prober.findings.size === 0
-  const isAlone = !setup.place.hasOthers && setup.place.kind !== 'host'
+  const isAlone = !setup.place.hasOthers && setup.place.kind !== 'host' && !listening.some(Number.isNaN)
+  prober.openPorts = isAlone ? listening : undefined
+  const status = prober.follow(words)
+  const passes = prober.findings.size === 0 ? status : undefined
   const unanswered = isAlone ? prober.askedPorts.find((port) => !listening.includes(port) && !Number.isNaN(port)) : undefined
-  if (unanswered !== undefined) findings.add('probe-port', [setup.name], unanswered)
-  else if (!passes) findings.add('run-time-step', [setup.name], field)
+  if (unanswered !== undefined) findings.add(passes === false ? 'probe-port' : 'probe-asks-nobody', [setup.name], unanswered)
+  else if (passes !== true) findings.add('run-time-step', [setup.name], field)
 }

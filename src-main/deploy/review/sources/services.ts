@@ -104,6 +104,7 @@ export class Docker {
       names: [name, ...[fields['container_name'], fields['hostname'], ...aliases].map(textOf).filter((each) => each !== '')],
       published: ports.flatMap(({ published }) => published ?? []),
       profiles: listOf(fields['profiles']).join(),
+      copyOf: at(fields, 'deploy.replicas') === undefined ? undefined : textOf(fields['x-service']),
       hasUnknownPorts: ports.some(({ published }) => published === undefined),
       extraHosts: [...listOf(fields['extra_hosts']).map((entry) => textOf(entry).split(/[:=]/)[0]!), ...Object.keys(fieldsOf(fields['extra_hosts']))],
     })
