@@ -65,7 +65,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'same-sentinel-id': () => 'These sentinels have the same id, so each takes the others for itself and they never fail over. Remove "sentinel myid".',
   'too-few-replicas': (counts) => `min-replicas-to-write is greater than the number of replicas (${counts}), so the primary refuses all writes.`,
   'http-probe': (port) => `A probe asks port ${port} by HTTP, which the server does not speak, so it will never pass. Use exec or tcpSocket.`,
-  'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. If a stopped node has their keys, start it with its files. Otherwise run slotscope trib fix, which gives them to others, without keys.`,
+  'slots-uncovered': (count) => `${count} of the 16384 slots ${count === '1' ? 'has' : 'have'} no owner. If a stopped node has their keys, start it with its files. Otherwise run slotscope trib fix HOST:PORT, which gives them to others, without keys.`,
   'slots-failed': (count) => `${count === '1' ? '1 slot belongs' : `${count} slots belong`} to a primary that has failed. Either it or a replica may have the newer keys, and all will copy the one that leads. First copy its folder away, and after a SAVE those of its replicas. Then let the newest take over, or start it again.`,
 }
 
@@ -119,7 +119,7 @@ const WARNINGS: Wordings<WarningCode> = {
   'replica-memory': (limit) => `A replica holds all that its primary does, which may be more than 80% of this container's memory limit (${limit}). Raise the limit, or give the primary a maxmemory that fits.`,
   'taken-variables': (file) => `There is no .env, so the variables were read from ${file}. Compose does not read that file.`,
   'node-failing': () => 'These nodes had failed, or could not be reached, when this was written.',
-  'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix.`,
+  'open-slot': (slot) => `Slot ${slot} is in the middle of a move. If none is running, run slotscope trib fix HOST:PORT.`,
 }
 
 const UNJUDGED: Wordings<UnjudgedCode> = {

@@ -66,7 +66,7 @@ it.each([['v1', []], ['v1beta1', ['refused-manifest fast apiVersion: storage.k8s
   expect(about(/^refused/, { 'all.yaml': `${statefulSet({})}apiVersion: storage.k8s.io/${version}\nkind: StorageClass\nmetadata: { name: fast }\nprovisioner: x` })).toEqual(lines)
 })
 
-it.each([[{}, ['same-host-path cache-0,cache-1 /srv/nodes.conf']], [{ affinity: { podAntiAffinity: {} } }, []]])('warns of pods with one hostPath unless %j may keep them apart', (spec, lines) => {
+it.each([[{ nodeSelector: { disk: 'ssd' } }, ['same-host-path cache-0,cache-1 /srv/nodes.conf']], [{ affinity: { podAntiAffinity: {} } }, []]])('warns of pods with one hostPath unless %j may keep them apart', (spec, lines) => {
   expect(about(/^same-host/, { 'all.yaml': statefulSet({ ...spec, volumes: [{ name: 'd', hostPath: { path: '/srv' } }] }, { volumeMounts: [{ name: 'd', mountPath: '/data' }] }) })).toEqual(lines)
 })
 

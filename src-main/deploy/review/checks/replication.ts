@@ -111,7 +111,7 @@ function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {
     const primary = serverAt(deployment, sentinel, `${host}:${port}`, 'unknown-primary')
     if (primary?.isSentinel === true) findings.add('unknown-primary', [sentinel.name], `${host}:${port}`)
     const isPublished = sentinel.place.published.some((each) => each.port === portsOf(sentinel).port)
-    if (isPublished && primary?.place.kind === 'container' && isAddressOf(primary.place, host)) findings.add('sentinel-inside-address', [sentinel.name], givenAddress(sentinel, host, port))
+    if (isPublished && primary?.place.kind === 'container' && isAddressOf(primary.place, host) && !sentinel.place.extraHosts.includes(host)) findings.add('sentinel-inside-address', [sentinel.name], givenAddress(sentinel, host, port))
     return { sentinel, group, host, quorum: Number(quorum), primary: primary?.isSentinel === true ? undefined : primary }
   })
 }

@@ -93,13 +93,14 @@ function checkVolumes({ findings }: Deployment, objects: readonly Fields[]): voi
 
 /** Pods that nothing keeps apart may get the same node, and with it the same files. */
 function checkHostPaths({ findings, servers }: Deployment, pods: readonly Pod[]): void {
-  const free = pods.filter(({ spec }) => !/"(affinity|nodeName|nodeSelector|topologySpreadConstraints|hostPort|hostNetwork|subPathExpr)":/.test(JSON.stringify(spec)))
+  const free = pods.filter(({ spec }) => !/"(podAntiAffinity|topologySpreadConstraints|hostPort|hostNetwork|subPathExpr)":/.test(JSON.stringify(spec)))
   const kept = free.flatMap(({ place, spec }) => servers.filter((server) => server.place === place).flatMap(({ name, stateFile, dataFile }) => {
     const file = stateFile ?? dataFile
     const folder = textOf(at(listOf(spec['volumes']).find((volume) => at(volume, 'name') === file?.store.name), 'hostPath.path'))
-    return file === undefined || folder === '' || isUnknown(file.path) ? [] : [{ name, place, path: posix.join(folder, file.path) }]
+    const nodes = JSON.stringify([spec['nodeName'], spec['nodeSelector'], spec['affinity']])
+    return file === undefined || folder === '' || isUnknown(file.path) ? [] : [{ name, place, nodes, path: posix.join(folder, file.path) }]
   }))
-  for (const [path, same] of Map.groupBy(kept, (each) => each.path)) if (same.some(({ place }) => place !== same[0]!.place)) findings.add('same-host-path', same.map(({ name }) => name), path)
+  for (const same of Map.groupBy(kept, ({ nodes, path }) => nodes + path).values()) if (same.some(({ place }) => place !== same[0]!.place)) findings.add('same-host-path', same.map(({ name }) => name), same[0]!.path)
 }
 
 /** Quotas, policies and the objects of other controllers may keep pods from starting, or change them. */
