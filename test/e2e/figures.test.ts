@@ -134,7 +134,8 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)('the fig
 
   it('the hit rate says that it has Slotscope’s own lookups', { timeout: 120_000 }, async () => {
     await page.getByTestId('figures-page-charts').click()
-    await expect.poll(async () => (await nodes[0]!.exists('{b}absent'), page.getByTestId('chart-own-hits').allInnerTexts()), WAIT).toEqual([expect.stringContaining('Slotscope')])
+    await expect.poll(async () => (await nodes[0]!.exists('{b}absent'), page.getByTestId('chart-hits').innerText()), WAIT).toContain('Slotscope')
+    expect(await page.getByTestId('chart-own-hits').allInnerTexts()).toEqual([expect.stringContaining('Slotscope')])
     await lookAt('own-hits')
   })
 

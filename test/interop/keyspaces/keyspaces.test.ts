@@ -252,6 +252,7 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
     })
 
     it('logs in to each with its own password, and refuses a wrong one', async () => {
+      expect(await page.value('connection.open', { ...at(port), ...LOGINS })).toMatchObject({ status: 'open' })
       expect(await page.value('connection.test', { ...at(port), ...LOGINS })).toMatchObject({ kind: 'sentinel', groups: expect.arrayContaining(['orders', 'cache']), nodes: expect.not.arrayContaining([expect.objectContaining({ answers: false })]) })
       expect(await page.call('connection.open', { ...at(port), ...LOGINS, sentinelPassword: 'wrong' })).toMatchObject({ code: 'WRONG_PASSWORD' })
       expect(await page.value('connection.open', { ...at(cache.port), ...LOGINS })).toMatchObject({ status: 'open' })
@@ -275,7 +276,9 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
       expect(await refusalOf(page.call('connection.open', { ...at(cache.port), ...LOGINS, sentinelGroup: 'orders' }))).toMatch(/is no sentinel/)
     })
 
-    it('takes the sentinels’ password on the command line, as an option and in a URL', async () => {
+    it('takes the sentinels’ password on the command line, from the environment, as an option and in a URL', async () => {
+      const words = ['cli', '--sentinel', 'cache', '-p', String(port), '-n', '2', 'dbsize']
+      expect(await slotscope(words, { env: { ...env, REDISCLI_AUTH: PASSWORDS.servers, SLOTSCOPE_SENTINEL_AUTH: PASSWORDS.sentinels } })).toEqual({ code: 0, stdout: '9\n', stderr: '' })
       const url = `redis+sentinel://:${PASSWORDS.servers}@127.0.0.1:1,127.0.0.1:${port}/cache/2?sentinel_password=${PASSWORDS.sentinels}`
       const runs = await Promise.all([cli(['--sentinel', 'cache', '-p', port, '-n', 2, '-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels, 'dbsize']), cli(['-u', url, 'dbsize'])])
       expect(runs).toMatchObject([{ code: 0, stdout: '9\n' }, { code: 0, stdout: '9\n' }])

@@ -247,7 +247,10 @@ it('a single endpoint follows the majority when the node that it was given is cu
   expect(await client.ask('SET b before')).toBe('+OK')
   await sandbox.cut(seed.port)
   await until('it knows that it is alone', async () => (await clientAt(seed.port).ask('CLUSTER INFO')).includes('cluster_state:fail'))
-  expect(await client.ask('SET b after', 25_000)).toBe('+OK')
+  const reply = client.ask('SET b after', 25_000)
+  const successor = clientAt(await until('it is replaced', async () => [ownerPortIn(await clientAt(sandbox.nodes[1]!.port).ask('CLUSTER NODES'), 'b')].find((owner) => owner !== seed.port)))
+  await until('its successor takes a write', async () => (await successor.ask('SET {b}direct 1')) === '+OK')
+  expect(await reply, 'the reply through the proxy, while the successor takes writes').toBe('+OK')
 })
 
 it('a single endpoint counts, scans and flushes the successor of a node that is cut off, before any key has shown it', async () => {
