@@ -106,6 +106,17 @@ describe('pods', () => {
     expect(setOf(PLANNED, choices).spec!.template.spec!.terminationGracePeriodSeconds).toBeGreaterThan(3700)
   })
 
+  it('without persistence do not hold back the restart of a server that hangs', () => {
+    expect(setOf(PLANNED, { withoutPersistence: true }).spec!.template.spec!.containers[0]!.livenessProbe!.terminationGracePeriodSeconds).toBe(180)
+  })
+
+  it('show their metrics only to their own namespace and to labelled ones', () => {
+    const files = exported('kubernetes', PLANNED, { name: 'shop', withMetrics: true })
+    const policy = parseAllDocuments(files[0]!.text).find((document) => document.get('kind') === 'NetworkPolicy')!.toJS() as { spec: { ingress: unknown[] } }
+    expect(policy.spec.ingress.at(-1)).toEqual({ from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { 'shop-metrics': 'true' } } }], ports: [{ port: 9121 }] })
+    expect(files.find(({ path }) => path === 'README.md')!.text).toContain('shop-metrics=true')
+  })
+
   it('are ready when the probe script says so, and not at the first PONG', () => {
     expect(setOf(PLANNED).spec!.template.spec!.containers[0]!.readinessProbe!.exec!.command!.join(' ')).toMatch(/probe\.sh ready 6379$/)
   })

@@ -50,13 +50,14 @@ function shardsConfigMap(deployment: Deployment, shard: number): unknown {
 
 /** The bus has no password, so only the cluster's own pods may reach it. */
 function networkPolicy(deployment: Deployment, shard: number): unknown {
-  const { statefulSet: nameOf, clientService, labels } = namesOf(deployment)
+  const { statefulSet: nameOf, clientService, metricsLabel, labels } = namesOf(deployment)
   // Not every network plugin knows named ports.
   const { bus, client } = portsOf(shard)
+  const ownOrLabelled = (label: string): unknown[] => [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [label]: 'true' } } }]
   const ingress = [
     { from: [{ podSelector: { matchLabels: labels } }], ports: [{ port: bus }] },
-    { from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [clientService]: 'true' } } }], ports: [{ port: client }] },
-    ...(deployment.layout.withMetrics === true ? [{ from: [{ namespaceSelector: {} }], ports: [{ port: PORTS.metrics }] }] : []),
+    { from: ownOrLabelled(clientService), ports: [{ port: client }] },
+    ...(deployment.layout.withMetrics === true ? [{ from: ownOrLabelled(metricsLabel), ports: [{ port: PORTS.metrics }] }] : []),
   ]
   return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: nameOf(shard), labels }, spec: { podSelector: { matchLabels: { ...labels, shard: String(shard) } }, policyTypes: ['Ingress'], ingress } }
 }

@@ -14,7 +14,7 @@ export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules tha
  */
 export function startNodeScript(identity: string, first = ''): DeployFile {
   return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`sh "$HERE/before-start.sh" "$@"
-${useSyncUser(identity)}SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null 2>&1 &
+${useSyncUser(identity)}SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null &
 # With a validity factor other than 0, a replica stands for election only after a sync. The priority tells the other scripts.
 if has_old_keys "$(setting dir "$@")"; then set -- "$@" --cluster-replica-validity-factor 10 --replica-priority 0; fi
 set -- "$@" --repl-diskless-sync-delay ${HELD_SYNC_SECONDS}
@@ -45,7 +45,7 @@ node=127.0.0.1:$2
 case $1 in
   live) is_live "$node" || fail 'The node does not answer.' ;;
   # An ordinary rewrite of the append-only file leaves a replica ready, where its files tell the two apart.
-  *) if is_there /data/appendonlydir/*.manifest && ! has_stale_aof /data/appendonlydir; then is_in_sync "$node"; else is_ready "$node"; fi || fail 'The cluster is not ok, or the node is not in sync.' ;;
+  *) if is_there /data/appendonlydir/*.manifest && ! has_stale_aof /data/appendonlydir && ! has_failed_rewrite "$(ask "$node" info persistence)"; then is_in_sync "$node"; else is_ready "$node"; fi || fail 'The cluster is not ok, or the node is not in sync, or has not saved its sync.' ;;
 esac
 `)
 }

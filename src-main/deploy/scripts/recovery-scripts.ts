@@ -13,14 +13,29 @@ import { ADMIT } from './sync-user.ts'
 export const HELD_SYNC_SECONDS = 2_147_483_647
 
 export function allowSyncsScript(): DeployFile {
-  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.', `self=$(own_address "$@")
+  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.', `self=$(own_address "$@")
 folder=$(setting dir "$@")
 user=$(setting masteruser "$@")
+aof_folder=$(setting appenddirname "$@")
+aof_folder=$folder/\${aof_folder:-appendonlydir}
+
+# Messages go where the server's do. Beside a daemon, this script must not keep the caller's pipe open.
+log=$(setting logfile "$@")
+case $log in
+  '') [ "$(setting daemonize "$@")" != yes ] || exec 2>/dev/null ;;
+  /*) exec 2>>"$log" ;;
+  *) exec 2>>"$folder/$log" ;;
+esac
 
 ${ADMIT}
+greet_primary() {
+  trouble=$(greet "$(primary_of "$self")" 2>&1)
+  [ -z "$trouble" ] || [ "$trouble" = "\${said:-}" ] || echo "$trouble" >&2
+  said=$trouble
+}
 has_place() {
   role=$(ask "$self" info replication)
-  if has "$role" role:slave; then has "$role" master_link_status:up || { greet "$(primary_of "$self")"; false; }; return; fi
+  if has "$role" role:slave; then has "$role" master_link_status:up || { greet_primary; false; }; return; fi
   has "$role" role:master || return 1
   serves_slots "$self" || ask "$self" cluster nodes | awk '$3 ~ /myself/ { id = $1 } { followed[$4] } END { exit !(id != "" && id in followed) }'
 }
@@ -42,6 +57,13 @@ allow_failover() {
   for file in "$folder"/unsynced-*.hold; do mv "$file" "\${file%.hold}" || return 1; done
 }
 
+# The server keeps no sign of this failure on disk, and its next start would load the keys from before the sync.
+mark_failed_rewrite() {
+  state=$(ask "$self" info persistence) mark=$aof_folder/failed-rewrite
+  if has_failed_rewrite "$state"; then [ -e "$mark" ] || touch "$mark"
+  elif [ -e "$mark" ] && has "$state" aof_last_bgrewrite_status:ok; then rm "$mark"; fi
+}
+
 rounds=0
 until admit_self && has_place && allow_failover "$@" && allow "$@"; do
   # SERVER_PID ends early if the server runs as a daemon.
@@ -49,7 +71,14 @@ until admit_self && has_place && allow_failover "$@" && allow "$@"; do
   rounds=$((rounds + 1))
   if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
 done
-greet
+pid=$(field "$self" process_id info server)
+greet &
+# BusyBox's timeout would leave a process behind each time.
+TIMEOUT=
+while kill -0 "\${pid:-$SERVER_PID}" 2>/dev/null; do
+  [ ! -d "$aof_folder" ] || mark_failed_rewrite || :
+  sleep 2
+done
 `)
 }
 
@@ -66,16 +95,17 @@ refuse() { fail "The node in $folder has $1, and replicas would copy that. Resto
 [ -s "$STATE" ] || [ "$(setting appendonly "$@")" != yes ] || ! has_aof || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.
 if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
-  has_aof || [ ! -e "$snapshot" ] || fail "The node in $folder has no append-only file, and would ignore $snapshot and start as an empty primary. If it last ran without one, keep its files: start it with 'appendonly' set to no, set that to yes with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, and set it to yes in the configuration too. Otherwise that snapshot may be old. Restore its files, or move all of them away to let a replica take over."
+  has_aof || [ ! -e "$snapshot" ] || fail "The node in $folder has no append-only file, and would ignore $snapshot and start as an empty primary. If it last ran without one, keep its files: start it with 'appendonly' set to no, set that to yes with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok, and set it to yes in the configuration too. Otherwise that snapshot may be old. Restore its files, or move all of them away to let a replica take over."
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
 elif has_stale_aof "$aof_folder"; then
   # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
-  for unsaved in "$aof_folder"/temp-*.incr; do
+  for unsaved in "$aof_folder/failed-rewrite" "$aof_folder"/temp-*.incr; do
+    [ -e "$unsaved" ] || continue
     aside=$(free_name unsynced aof)
     mv "$unsaved" "$aside.hold"
   done
-  echo "The node in $folder stopped before it had saved its last sync, so its keys are old. It takes no part in failovers until it has synced. The writes after that sync are in $aside.hold."
+  echo "The node in $folder stopped before it had saved its last sync, so its keys are old. It takes no part in failovers until it has synced. What it had saved of the writes after that sync is in $aside.hold."
 elif [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && ! has_aof && grep -q myself,slave "$STATE"; then
   # The server would ignore a snapshot, and then overwrite it.
   aside=$(free_name unsynced rdb).hold

@@ -76,13 +76,20 @@ is_in_sync() (
 
 # has_no_rewrite INFO
 has_no_rewrite() { has "$1" aof_rewrite_in_progress:0 && has "$1" aof_rewrite_scheduled:0; }
+# has_failed_rewrite INFO: only the rewrite that follows a sync is scheduled again when it fails. Until it succeeds, no write is saved.
+has_failed_rewrite() { has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1; }
 # After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
 is_ready() (is_in_sync "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || { has_no_rewrite "$state" && has "$state" aof_last_bgrewrite_status:ok; }; })
 
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
 # has_stale_aof AOF_FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
-has_stale_aof() { is_there "$1"/temp-*.incr; }
+# If that fails, the server deletes the file, and allow-syncs.sh leaves a mark. A later write shows that the mark is out of date.
+has_stale_aof() (
+  ! is_there "$1"/temp-*.incr || exit 0
+  for file in "$1"/*.incr.aof; do [ ! "$file" -nt "$1/failed-rewrite" ] || exit 1; done
+  [ -e "$1/failed-rewrite" ]
+)
 # has_old_keys FOLDER: before-start.sh has moved such a file aside, and the node has not synced since.
 has_old_keys() { is_there "$1"/unsynced-*.hold; }
 

@@ -26,20 +26,24 @@ own_auth=$(setting masterauth "$@")
 }
 
 /** For the node `$self`, whose files are in `$folder` and which logs in as `$user`. */
-export const ADMIT = `# admit NODE ID USER: makes the user there, but only if that server is the node with this id.
+export const ADMIT = `# admit NODE ID USER: makes the user there, but only if that server is the node with this id. If it fails, $reply says why.
 admit() {
   case $3 in ${PREFIX}*) ;; *) return 0 ;; esac
-  [ -n "$2" ] && [ "$(id_of "$1")" = "$2" ] || return 1
-  if [ -n "$REDIS_PASSWORD" ]; then printf '>%s' "$REDIS_PASSWORD"; else printf nopass; fi |
-    cli -h "\${1%:*}" -p "\${1##*:}" -x acl setuser "$3" on allkeys allchannels allcommands resetpass | grep -q '^OK'
+  reply=$(ask "$1" cluster myid)
+  [ -n "$2" ] && [ "$reply" = "$2" ] || { reply="it is not known to be $2. CLUSTER MYID gave: $reply"; return 1; }
+  reply=$(if [ -n "$REDIS_PASSWORD" ]; then printf '>%s' "$REDIS_PASSWORD"; else printf nopass; fi |
+    cli -h "\${1%:*}" -p "\${1##*:}" -x acl setuser "$3" on allkeys allchannels allcommands resetpass 2>&1) && has "$reply" 'OK.*'
 }
-admit_self() { [ -n "\${is_admitted:-}" ] || { admit "$self" "$(awk '$3 ~ /myself/ { print $1 }' "$folder/nodes.conf")" "$user" && is_admitted=yes; }; }
+admit_self() { [ -n "\${is_admitted:-}" ] || { [ -s "$folder/nodes.conf" ] && admit "$self" "$(awk '$3 ~ /myself/ { print $1 }' "$folder/nodes.conf")" "$user" && is_admitted=yes; }; }
+
+# A node that is down greets the others when it starts.
+admit_or_say() { admit "$@" || { is_down "$1" || echo "The user $3 was not made at $1, so a sync from there may be refused: $reply" >&2; false; }; }
 
 # greet [ID]: in a rolling upgrade, the other nodes still have another user or none. Both sides then get the user of the other.
 greet() {
   ask "$self" cluster nodes | awk -v only="\${1:-}" '$2 ~ /@/ && $3 !~ /myself|noaddr|handshake/ && (only == "" || $1 == only) { sub(/@.*/, "", $2); print $1, $2 }' | while read -r id node; do
     theirs=$(ask "$node" config get masteruser | sed -n 2p)
-    [ "$theirs" = "$user" ] || { admit "$node" "$id" "$user" && admit "$self" "$(id_of "$self")" "$theirs"; } || :
+    [ "$theirs" = "$user" ] || { admit_or_say "$node" "$id" "$user" && admit_or_say "$self" "$(id_of "$self")" "$theirs"; } || :
   done
 }
 `

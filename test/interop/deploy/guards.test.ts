@@ -68,6 +68,59 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await shell('grep -q kept data/7001/unsynced-*.rdb.hold')
   })
 
+  it('says in the log where it could not make its user', async () => {
+    const { shell, untilSays } = await started(...ONE_SHARD)
+    await shell('./stop.sh 7001\n./cli.sh config set masteruser ""\n./cli.sh acl setuser default -acl\n./start.sh 7001')
+    await untilSays('cat log/redis-7001.log', /The user sync-\d+ was not made at 127.0.0.1:7000.*NOPERM/)
+  })
+
+  it('makes an append-only file from a snapshot by the steps that it prints', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD, '--replicas', '0')
+    const setAof = (value: string): string => `sed -i "s/^appendonly .*/appendonly ${value}/" conf/*`
+    expect((await lab.shell('./cli.sh save\n./stop.sh\nrm -r data/7000/appendonlydir\n./start.sh')).stderr).toContain('set that to yes with CONFIG SET')
+    await shell(`${setAof('no')}\n./start.sh\n./cli.sh config set appendonly yes`)
+    await untilSays('./cli.sh info', /aof_rewrite_in_progress:0[^]*aof_rewrite_scheduled:0[^]*aof_last_bgrewrite_status:ok/)
+    expect(await shell(`${setAof('yes')}\n./stop.sh\n./start.sh\n./wait-ready.sh\n./cli.sh get b`)).toMatch(/kept\n$/)
+  })
+
+  describe('whose replica has failed to rewrite its append-only file after a sync', () => {
+    /** A folder with the name of the next base file fails each rewrite, as a full disk does. */
+    async function failed() {
+      const running = await started(...ONE_SHARD)
+      await running.shell('./stop.sh 7001\n./cli.sh set b later\ncd data/7001/appendonlydir\nfor n in 1 2 3 4; do [ -e appendonly.aof.$n.base.rdb ] || mkdir appendonly.aof.$n.base.rdb; done\ncd -\n./start.sh 7001')
+      await running.untilSays('cat log/redis-7001.log', /repeatedly failed/)
+      return running
+    }
+    const untilMarked = 'for try in $(seq 50); do [ -e data/7001/appendonlydir/failed-rewrite ] || sleep 0.2; done'
+    const makeRoom = 'find data/7001/appendonlydir -name "*.rdb" -type d -delete'
+    const promote = './cli.sh -p 7001 cluster failover takeover'
+    const crash = 'kill -9 "$(cat data/7001/redis.pid)"\nsleep 0.3'
+
+    it('does not call it ready, and does not start it as a primary', async () => {
+      const { lab, shell, untilSays } = await failed()
+      expectSuccess(await slotscope(['export', 'compose', '--no-password', '--out', join(lab.folder, 'compose')]))
+      const probe = await lab.shell('sed "s#/data/#data/7001/#g" compose/scripts/probe.sh > probe.sh\nsh probe.sh ready 7001')
+      expect(probe).toMatchObject({ code: 1, stderr: expect.stringContaining('has not saved its sync') as string })
+      await shell(`${untilMarked}\n${promote}`)
+      await untilSays('./cli.sh -p 7000 role', /^slave[^]*connected/)
+      expect(await lab.shell(`${crash}\n./start.sh 7001`)).toMatchObject({ code: 1, stderr: expect.stringContaining('with older keys') as string })
+      expect(await shell('printf "readonly\\nget b\\n" | ./cli.sh -p 7000')).toContain('later')
+    })
+
+    it('keeps it out of failovers after a restart', async () => {
+      const { shell } = await failed()
+      expect(await shell(`${untilMarked}\n./stop.sh\n./start.sh 7001\n./cli.sh -p 7001 info replication`)).toContain('slave_priority:0')
+    })
+
+    it('starts it as a primary once a rewrite has succeeded', async () => {
+      const { shell, untilSays } = await failed()
+      await shell(`${untilMarked}\n${promote}\n${makeRoom}\n./cli.sh -p 7001 bgrewriteaof`)
+      await untilSays('./cli.sh -p 7001 info persistence', /aof_last_bgrewrite_status:ok/)
+      await shell(`${crash}\n./start.sh 7001`)
+      await untilSays('./cli.sh -p 7001 get b', /^later/)
+    })
+  })
+
   it('without persistence loads no old snapshot', async () => {
     const { shell } = await started(...ONE_SHARD, '--replicas', '0', '--no-persistence')
     expect(await shell('./cli.sh save\n./stop.sh\n./start.sh\ngrep -q kept data/7000/unloaded-*.rdb\n./cli.sh dbsize')).toMatch(/is not loaded[^]*\n0\n$/)

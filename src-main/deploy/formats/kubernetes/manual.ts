@@ -7,7 +7,7 @@ import { CONF_FOLDER, INSTANCE_LABEL, namesOf, PORTS } from './names.ts'
 import type { Sized } from './sizes.ts'
 
 export function kubernetesManual(deployment: Deployment, { memory, storage }: Sized): Manual {
-  const { layout: { name, mayShareHosts }, shards, needsPassword, tls, isPersistent } = deployment
+  const { layout: { name, mayShareHosts, withMetrics }, shards, needsPassword, tls, isPersistent } = deployment
   const names = namesOf(deployment)
   const selector = `-l ${INSTANCE_LABEL}=${name}`
   const hostCount = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
@@ -25,6 +25,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     connect: [
       [`kubectl exec -it ${names.statefulSet(0)}-0 -c server -- sh ${CONF_FOLDER}/cli.sh`],
       `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The network policies admit this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
+      ...(withMetrics === true ? [`Each pod has metrics at port ${PORTS.metrics}, for this namespace and those with the label \`${names.metricsLabel}=true\`. Give that label to the namespace of your Prometheus.`] : []),
     ],
     change: [
       `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops. Begin only while all pods are ready, because Kubernetes also deletes a primary whose replica is not. ${isPersistent ? 'Its slots are then down until it is back.' : 'That primary then stays Terminating, and serves its keys, for up to an hour: bring the replica back in that time, or the keys are lost.'}`,
@@ -44,6 +45,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     ],
     notes: [
       'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
+      ...(isPersistent ? ['To do without persistence, export again with `--no-persistence`. An edit of the ConfigMap does not give a stopping primary the time to wait for its replica.'] : []),
       'Pods find each other by name at each start, so all may come back at new addresses.',
       'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
       'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when no StatefulSet names it and the rollout has ended.',

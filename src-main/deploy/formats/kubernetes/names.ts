@@ -11,6 +11,8 @@ export interface Names {
   /** The headless service, which gives each pod its name. */
   readonly nodesService: string
   readonly clientService: string
+  /** Of the namespaces that may read the metrics. */
+  readonly metricsLabel: string
   readonly passwordSecret: string
   readonly tlsSecret: string
   readonly statefulSet: (shard: number) => string
@@ -22,6 +24,7 @@ export function namesOf({ layout: { name } }: Deployment): Names {
   return {
     nodesService: `${name}-nodes`,
     clientService: `${name}-client`,
+    metricsLabel: `${name}-metrics`,
     passwordSecret: name,
     tlsSecret: `${name}-tls`,
     statefulSet: (shard) => `${name}-shard-${shard}`,

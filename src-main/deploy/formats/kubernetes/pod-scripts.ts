@@ -9,13 +9,14 @@ import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 /** A StatefulSet replaces a replica that is gone, so its primary waits for it. */
 const STOP_TIMES = { replicaSeconds: 60, drainSeconds: 5 } as const
 /** Time for pre-stop.sh to fail over, and for the server to save. A long rewrite of the append-only file is cut off. */
-const GRACE_SECONDS = 180
+export const GRACE_SECONDS = 180
 /**
  * A rollout deletes a pod whether or not those with lower numbers are ready, and only the hook can hold it back. Without persistence, that wait is all that keeps the keys.
  * The first pod needs none: a rollout waits for all others, and it is the last primary when the whole shard stops.
  */
 const HOLD_SECONDS = 3600
 
+/** Only an export that needs the hold gets it: a server that hangs, or can't save, ignores SIGTERM, and its deleted pod stays for all of this time. */
 export function graceSeconds({ isPersistent }: Deployment): number {
   return GRACE_SECONDS + (isPersistent ? 0 : HOLD_SECONDS)
 }

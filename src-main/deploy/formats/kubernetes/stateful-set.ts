@@ -1,7 +1,7 @@
 import type { Deployment } from '../../deployment.ts'
 import { asOptions, IMAGE_UID, portLines } from '../common-text.ts'
 import { CONF_FOLDER, namesOf, PORTS, portsOf, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
-import { graceSeconds } from './pod-scripts.ts'
+import { GRACE_SECONDS, graceSeconds } from './pod-scripts.ts'
 import type { Sized } from './sizes.ts'
 
 const EXPORTER_IMAGE = 'oliver006/redis_exporter:v1.83.0'
@@ -67,7 +67,7 @@ function serverContainer(deployment: Deployment, shard: number, { memory }: Size
     ports: [{ name: 'client', containerPort: ports.client }, { name: 'bus', containerPort: ports.bus }],
     resources: { requests: { cpu: '250m', memory }, limits: { cpu: '2', memory } },
     readinessProbe: { ...exec('probe.sh', 'ready', String(ports.client)), periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 2 },
-    livenessProbe: { ...exec('probe.sh', 'live', String(ports.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+    livenessProbe: { ...exec('probe.sh', 'live', String(ports.client)), initialDelaySeconds: 30, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6, terminationGracePeriodSeconds: GRACE_SECONDS },
     lifecycle: { preStop: exec('pre-stop.sh', `127.0.0.1:${ports.client}`) },
     securityContext: CONTAINER_SECURITY,
     volumeMounts: [{ name: 'conf', mountPath: CONF_FOLDER, readOnly: true }, { name: 'shards', mountPath: SHARDS_FOLDER, readOnly: true }, { name: 'data', mountPath: '/data' }, ...tlsMounts(deployment)],
