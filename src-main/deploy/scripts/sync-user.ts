@@ -37,7 +37,7 @@ admit() {
 admit_self() { [ -n "\${is_admitted:-}" ] || { [ -s "$folder/nodes.conf" ] && admit "$self" "$(awk '$3 ~ /myself/ { print $1 }' "$folder/nodes.conf")" "$user" && is_admitted=yes; }; }
 
 # A node that is down greets the others when it starts.
-admit_or_say() { admit "$@" || { is_down "$1" || echo "The user $3 was not made at $1, so a sync from there may be refused: $reply" >&2; false; }; }
+admit_or_say() { admit "$@" || { has "$reply" '.*Connection refused.*' || echo "The user $3 was not made at $1, so a sync from there may be refused: $reply" >&2; false; }; }
 
 # greet [ID]: in a rolling upgrade, the other nodes still have another user or none. Both sides then get the user of the other.
 greet() {

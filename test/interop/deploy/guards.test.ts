@@ -77,8 +77,8 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('makes an append-only file from a snapshot by the steps that it prints', async () => {
     const { lab, shell, untilSays } = await started(...ONE_SHARD, '--replicas', '0')
     const setAof = (value: string): string => `sed -i "s/^appendonly .*/appendonly ${value}/" conf/*`
-    expect((await lab.shell('./cli.sh save\n./stop.sh\nrm -r data/7000/appendonlydir\n./start.sh')).stderr).toContain('set that to yes with CONFIG SET')
-    await shell(`${setAof('no')}\n./start.sh\n./cli.sh config set appendonly yes`)
+    expect((await lab.shell('./cli.sh save\n./stop.sh\nrm -r data/7000/appendonlydir\necho \'save ""\' >> conf/redis-7000.conf\n./start.sh')).stderr).toContain("a 'save' interval such as 3600 1")
+    await shell(`echo save 3600 1 >> conf/redis-7000.conf\n${setAof('no')}\n./start.sh\n./cli.sh config set appendonly yes`)
     await untilSays('./cli.sh info', /aof_rewrite_in_progress:0[^]*aof_rewrite_scheduled:0[^]*aof_last_bgrewrite_status:ok/)
     expect(await shell(`${setAof('yes')}\n./stop.sh\n./start.sh\n./wait-ready.sh\n./cli.sh get b`)).toMatch(/kept\n$/)
   })
