@@ -12,6 +12,23 @@ import { ADMIT } from './sync-user.ts'
 /** The largest value of repl-diskless-sync-delay. Unlike an ACL rule, a delay needs no user in the configuration, which would rule out an aclfile. */
 export const HELD_SYNC_SECONDS = 2_147_483_647
 
+const LOG_AS_SERVER = `# Messages go where the server's do. Beside a daemon, this script must not keep the caller's pipe open.
+log=$(setting logfile "$@")
+case $log in
+  '') [ "$(setting daemonize "$@")" != yes ] || exec 2>/dev/null ;;
+  /*) exec 2>>"$log" ;;
+  *) exec 2>>"$folder/$log" ;;
+esac
+`
+
+const MARK_FAILED_REWRITE = `# The server keeps no sign of this failure on disk, and its next start would load the keys from before the sync.
+mark_failed_rewrite() {
+  state=$(ask "$self" info persistence) mark=$aof_folder/failed-rewrite
+  if has_failed_rewrite "$state"; then [ -e "$mark" ] || touch "$mark"
+  elif [ -e "$mark" ] && has "$state" aof_last_bgrewrite_status:ok; then rm "$mark"; fi
+}
+`
+
 export function allowSyncsScript(): DeployFile {
   return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.', `self=$(own_address "$@")
 folder=$(setting dir "$@")
@@ -19,14 +36,7 @@ user=$(setting masteruser "$@")
 aof_folder=$(setting appenddirname "$@")
 aof_folder=$folder/\${aof_folder:-appendonlydir}
 
-# Messages go where the server's do. Beside a daemon, this script must not keep the caller's pipe open.
-log=$(setting logfile "$@")
-case $log in
-  '') [ "$(setting daemonize "$@")" != yes ] || exec 2>/dev/null ;;
-  /*) exec 2>>"$log" ;;
-  *) exec 2>>"$folder/$log" ;;
-esac
-
+${LOG_AS_SERVER}
 ${ADMIT}
 greet_primary() {
   trouble=$(greet "$(primary_of "$self")" 2>&1)
@@ -57,13 +67,7 @@ allow_failover() {
   for file in "$folder"/unsynced-*.hold; do mv "$file" "\${file%.hold}" || return 1; done
 }
 
-# The server keeps no sign of this failure on disk, and its next start would load the keys from before the sync.
-mark_failed_rewrite() {
-  state=$(ask "$self" info persistence) mark=$aof_folder/failed-rewrite
-  if has_failed_rewrite "$state"; then [ -e "$mark" ] || touch "$mark"
-  elif [ -e "$mark" ] && has "$state" aof_last_bgrewrite_status:ok; then rm "$mark"; fi
-}
-
+${MARK_FAILED_REWRITE}
 rounds=0
 until admit_self && has_place && allow_failover "$@" && allow "$@"; do
   # SERVER_PID ends early if the server runs as a daemon.
