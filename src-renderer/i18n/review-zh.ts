@@ -4,6 +4,8 @@ import type { reviewEn } from './review-en.ts'
 
 /* 简体中文：检查部署文件。 */
 
+const KEEP_ADDRESSES = '请为容器分配固定的 IP 地址，或者使用名称：在每台服务器（包括主节点）上把 replica-announce-ip 设为它自己的名称，并在哨兵上设置“sentinel resolve-hostnames yes”和“sentinel announce-hostnames yes”。'
+
 /** The review's own words in a detail. What a server says stays as it says it. */
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bline (\d+)(, )?/, '第 $1 行 '],
@@ -61,7 +63,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'unknown-member': (address) => `创建集群时用到了 ${address}，但这些文件中没有节点在该地址。`,
   'too-few-primaries': (count) => `这样只有 ${count} 个主节点，而该命令要求至少 3 个。请增加节点或减少副本。`,
   'names-in-create': (host) => `创建集群时用了名称 ${host}，但 Redis 7 之前的 redis-cli 在这里只接受 IP 地址。`,
-  'not-confirmed': () => '创建命令会要求输入“yes”，而那里没有人能输入。请加上 --cluster-yes。',
+  'not-confirmed': () => '创建命令会要求输入“yes”，而在那里得不到这个词。请加上 --cluster-yes。',
   'member-twice': (address) => `创建命令中 ${address} 出现了两次，因此会失败或漏掉一个节点。请每个节点只写一次。`,
   'meet-unreachable': (address) => `创建命令让所有节点在 ${address} 会合，但它们在那里连不上该节点的总线，会一直等待。`,
   'unknown-primary': (address) => `主节点被指定为 ${address}，但在那里访问不到这些文件中的服务器。`,
@@ -71,6 +73,9 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'sentinel-file': () => '没有可写的配置文件，哨兵不会启动。请先把文件复制到可写的位置。',
   'quorum-too-high': (counts) => `quorum 大于哨兵的数量（${counts}），永远不会发生故障转移。`,
   'tls-incomplete': (setting) => `TLS 的配置不完整：缺少 ${setting}。`,
+  'tls-to-plain': (target) => `它用 TLS 连接一个没有 TLS 的端口（${target}）。请为另一端设置 tls-port，并连接该端口。副本和哨兵只有在设置 tls-replication yes 时才会通告自己的 TLS 端口。`,
+  'plain-to-tls': (target) => `它不用 TLS 连接一个 TLS 端口（${target}）。副本或哨兵需要 tls-replication yes 和证书，创建命令需要 --tls。`,
+  'rewrite-repeats': (setting) => `“${setting}”写在被包含的文件或参数中。哨兵在启动时、被监控的服务器在故障转移时，会把它复制到主配置文件里。下一次启动会因它出现两次而失败。请只在主配置文件中设置它。`,
   'refused-compose': (key) => `Compose 会拒绝它：${key} 无法识别、没有声明或重复出现。`,
   'refused-manifest': (field) => `Kubernetes 会拒绝它，或永远不启动它的 Pod。请修正 ${field}。`,
   'service-without-pods': (target) => `该 Service 没有指向任何服务器（${target}）。请检查 selector 和 targetPort。`,
@@ -116,7 +121,9 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'older-replica': () => '这台服务器比它可能要复制的服务器旧，可能无法读取对方的快照。请统一版本。',
   'mixed-servers': () => '这里的 Redis 和 Valkey 可能需要互相复制。两者的快照格式只在 Redis 7.2 和 Valkey 8.1 及以前相同。请统一使用其中一种。',
   'no-masteruser': () => 'default 用户已停用，副本无法登录主节点。请把 masteruser 和 masterauth 设为有复制权限的用户。',
-  'roles-not-kept': () => '重启会恢复这些文件中的角色。故障转移之后，旧主节点会因此重新成为主节点，其间的写入将丢失。请把 replicaof 和“sentinel monitor”写在服务器能改写的文件里，放在会保留的文件夹中，且启动时不要重新生成。或者在每次启动时向哨兵询问主节点。',
+  'roles-not-kept': () => `重启会恢复这些文件中的角色。故障转移之后，旧主节点会因此重新成为主节点，其间的写入将丢失。请把 replicaof 和“sentinel monitor”写在各服务器能改写的主配置文件里，放在会保留的文件夹中，且启动时不要重新生成。或者在每次启动时向哨兵询问主节点。${KEEP_ADDRESSES}`,
+  'watched-addresses-not-kept': () => `哨兵会保存这些服务器的 IP 地址，而新容器可能得到彼此的地址。旧主节点可能因此重新成为主节点，故障转移之后的写入将丢失。${KEEP_ADDRESSES}`,
+  'default-cannot-load': () => '有些服务器（包括 Redis 7.0 至 8.0 和 Valkey 8.1）以用户 default 的权限加载 AOF 文件，即使该用户已停用。重启时，事务中该用户无权执行的写入会被丢弃。请授予它“~* &* +@all”，并让它保持停用，或使用客户端没有的密码。',
   'addresses-not-kept': () => 'nodes.conf 会保留，但其中的地址不会。如果所有节点都以新地址启动，在用 CLUSTER MEET 告知新地址之前，集群一直不可用。请通告固定的地址，或在每次启动时运行 CLUSTER MEET。',
   'replica-memory': (limit) => `副本持有主节点的全部数据，可能超过此容器内存限制（${limit}）的 80%。请提高限制，或给主节点设置合适的 maxmemory。`,
   'taken-variables': (file) => `没有 .env，因此从 ${file} 读取了变量。Compose 不会读取该文件。`,

@@ -70,6 +70,8 @@ export interface Server extends Settings {
   readonly snapshotFile: StoredPath | undefined
   /** Whether it starts again in the role that a failover has given it, or as a sentinel with the primary of that time. */
   keepsRole: boolean
+  /** Whether a restart reads the configuration file as the server has rewritten it. */
+  rereadsRewrite: boolean
   /** Whether its image looks up the other nodes' addresses at each start. */
   readonly findsPeers: boolean
   /** Of its container. */
@@ -80,6 +82,9 @@ export interface Login {
   readonly user: string | undefined
   readonly password: string | undefined
 }
+
+/** How a client connects. `anonymous` is TLS without a certificate of its own. */
+export type Transport = 'plain' | 'anonymous' | 'certified'
 
 /** A command that makes a cluster of these addresses. */
 export interface Creation {
@@ -93,7 +98,7 @@ export interface Creation {
   readonly version: ServerVersion | undefined
   /** Whether it refuses fewer than three primaries. */
   readonly needsThree: boolean
-  readonly usesTls: boolean
+  readonly transport: Transport
 }
 
 /** A node that a script gives slots or a primary by CLUSTER commands of its own. */
@@ -113,7 +118,7 @@ export interface Ping {
   readonly address: string
   /** undefined if the reply is not looked at, so that any login will do. */
   readonly login: Login | undefined
-  readonly usesTls: boolean
+  readonly transport: Transport
   readonly isBeforeOwnServer: boolean
 }
 

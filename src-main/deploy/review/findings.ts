@@ -6,6 +6,7 @@ type Wordings<Code extends string> = Readonly<Record<Code, (detail: string) => s
 const primaries = (count: string): string => (count === '1' ? '1 primary' : `${count} primaries`)
 /** @param place what replaces `requirepass`, if anything does */
 const setPassword = (place: string): string => `${place === '' ? 'Set requirepass' : `Give the user default a password in place of nopass (${place}), for requirepass has no effect here`}. All servers then need it as masterauth, and sentinels as "sentinel auth-pass". Give it to the create command, health checks and clients too.`
+const KEEP_ADDRESSES = 'Give containers fixed IP addresses, or use names: on each server, the primary too, its own name as replica-announce-ip, and on the sentinels "sentinel resolve-hostnames yes" and "sentinel announce-hostnames yes".'
 const ANNOUNCE_HOST = 'publish each node\'s port and bus port under numbers that no other node has. Set cluster-announce-port and cluster-announce-bus-port to these numbers, and cluster-announce-ip to an address of the host.'
 
 const PROBLEMS: Wordings<ProblemCode> = {
@@ -48,7 +49,7 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'unknown-member': (address) => `The cluster is created with ${address}, but no node of these files is there.`,
   'too-few-primaries': (count) => `This would make ${primaries(count)}, and the command refuses fewer than 3. Add nodes, or ask for fewer replicas.`,
   'names-in-create': (host) => `The cluster is created with the name ${host}, but redis-cli takes only IP addresses there before Redis 7.`,
-  'not-confirmed': () => 'The create command asks for "yes", and nobody can type it there. Add --cluster-yes.',
+  'not-confirmed': () => 'The create command asks for "yes", and does not get that word there. Add --cluster-yes.',
   'member-twice': (address) => `The create command names ${address} twice, so it fails or leaves a node out. Name each node once.`,
   'meet-unreachable': (address) => `The create command tells all nodes to meet at ${address}, where they do not reach that node's bus. It will wait for ever.`,
   'unknown-primary': (address) => `The primary is said to be at ${address}, but no server of these files is reached there.`,
@@ -58,6 +59,9 @@ const PROBLEMS: Wordings<ProblemCode> = {
   'sentinel-file': () => 'Sentinel will not start without a configuration file that it can write. Copy the file to a writable place first.',
   'quorum-too-high': (counts) => `The quorum is greater than the number of sentinels (${counts}), so they will never fail over.`,
   'tls-incomplete': (setting) => `TLS is set up only in part: ${setting} is missing.`,
+  'tls-to-plain': (target) => `It connects with TLS to a port without TLS (${target}). Give the other end a tls-port, and connect to that. Replicas and sentinels announce theirs only with tls-replication yes.`,
+  'plain-to-tls': (target) => `It connects without TLS to a TLS port (${target}). A replica or sentinel needs tls-replication yes and certificates, and a create command --tls.`,
+  'rewrite-repeats': (setting) => `"${setting}" is set in an included file or an argument. A sentinel copies it into the main file when it starts, and a watched server at a failover. The next start then fails, because it is there twice. Set it only in the main file.`,
   'refused-compose': (key) => `Compose will refuse this: ${key} is not known, not declared, or given twice.`,
   'refused-manifest': (field) => `Kubernetes will refuse this, or never start its pods. Correct ${field}.`,
   'service-without-pods': (target) => `The Service leads to no server (${target}). Check its selector and targetPort.`,
@@ -114,7 +118,9 @@ const WARNINGS: Wordings<WarningCode> = {
   'old-state': (file) => `${file} of an earlier cluster is among the files. The create command refuses such nodes, and its addresses may be out of date.`,
   'older-replica': () => 'This server is older than one that it may have to copy, and may not be able to read its snapshot. Use one version for all.',
   'mixed-servers': () => 'Redis and Valkey may have to copy each other here. They share a snapshot format only up to Redis 7.2 and Valkey 8.1. Use one of them for all.',
-  'roles-not-kept': () => 'A restart brings back the roles of these files. After a failover the old primary then leads again, and the writes since are lost. Keep replicaof and "sentinel monitor" in files that the servers can rewrite, in a folder that is kept, and that no start writes anew. Or let each start ask the sentinels for the primary.',
+  'roles-not-kept': () => `A restart brings back the roles of these files. After a failover the old primary then leads again, and the writes since are lost. Keep replicaof and "sentinel monitor" in each server's main file, which it can rewrite, in a folder that is kept, and which no start writes anew. Or let each start ask the sentinels for the primary. ${KEEP_ADDRESSES}`,
+  'watched-addresses-not-kept': () => `Sentinel keeps the IP addresses of these servers, and new containers may get each other's. An old primary may then lead again, and the writes since the failover are lost. ${KEEP_ADDRESSES}`,
+  'default-cannot-load': () => 'Some servers, among them Redis 7.0 to 8.0 and Valkey 8.1, load the append-only file with the rights of the user default, even if it is off. A restart then drops the writes of transactions that it may not make. Give it "~* &* +@all", and keep it off or behind a password that clients do not have.',
   'addresses-not-kept': () => 'nodes.conf is kept, but the addresses in it are not. If all nodes come back at new ones, the cluster stays down until CLUSTER MEET gives them these. Announce addresses that stay, or run CLUSTER MEET at each start.',
   'replica-memory': (limit) => `A replica holds all that its primary does, which may be more than 80% of this container's memory limit (${limit}). Raise the limit, or give the primary a maxmemory that fits.`,
   'taken-variables': (file) => `There is no .env, so the variables were read from ${file}. Compose does not read that file.`,

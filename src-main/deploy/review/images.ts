@@ -33,6 +33,8 @@ const FAMILIES: readonly (readonly [Image['family'], RegExp])[] = [
 const COMMANDS: Partial<Record<Image['family'], readonly string[]>> = {
   'bitnami': ['/opt/bitnami/scripts/run.sh'], 'bitnami-cluster': ['/opt/bitnami/scripts/run.sh'], 'bitnami-sentinel': ['/opt/bitnami/scripts/run.sh'], 'stack': ['/entrypoint.sh'], 'grokzen': ['redis-cluster'],
 }
+/** Stands for the file that Bitnami's image makes for its sentinel. */
+export const BITNAMI_SENTINEL_FILE = '/opt/bitnami/sentinel.conf'
 const STANDARD_FOLDERS = ['/data', '/tmp', '/etc', '/home', '/mnt', '/opt', '/root', '/run', '/srv', '/dev', '/usr/local/bin', '/usr/local/etc', '/usr/bin', '/var/lib', '/var/log', '/var/run', '/var/tmp']
 /** Where the official images have files of their own. */
 const SYSTEM_PLACES = /^\/(s?bin|lib|proc|sys|dev|run|var\/run|usr\/(s?bin|lib|share|local\/(bin|lib))|etc\/ssl)\/|^\/etc\/(?!.*(redis|valkey|sentinel))[^/]*$/

@@ -8,6 +8,7 @@ export type ProblemCode =
   | 'unknown-member' | 'too-few-primaries' | 'names-in-create' | 'not-confirmed' | 'member-twice' | 'meet-unreachable' | 'unknown-primary' | 'sentinel-hostname' | 'sentinel-file' | 'quorum-too-high'
   | 'tls-incomplete' | 'refused-compose' | 'refused-manifest' | 'service-without-pods' | 'slots-uncovered' | 'slots-failed' | 'read-only-data' | 'same-sentinel-id' | 'too-few-replicas' | 'http-probe'
   | 'missing-program' | 'fails-second-start' | 'create-ends-container' | 'no-interpreter' | 'foreign-snapshot' | 'replica-cycle' | 'no-masteruser'
+  | 'rewrite-repeats' | 'tls-to-plain' | 'plain-to-tls'
 
 export type WarningCode =
   | 'inside-address' | 'sentinel-inside-address' | 'docker-desktop-name' | 'open-to-all' | 'few-primaries' | 'not-created' | 'standalone' | 'spare-port' | 'probe-port' | 'ignored-variable'
@@ -15,7 +16,7 @@ export type WarningCode =
   | 'same-data-file' | 'failing-command' | 'state-not-kept' | 'node-failing' | 'open-slot' | 'older-replica' | 'keys-not-kept' | 'removes-data' | 'old-state'
   | 'no-persistence' | 'tiny-value' | 'over-memory-limit' | 'no-maxmemory' | 'create-repeats' | 'repeated-key' | 'old-compose' | 'same-volume-folder' | 'no-masterauth-yet'
   | 'ignored-password' | 'open-user' | 'mixed-servers' | 'named-after-container' | 'roles-not-kept' | 'addresses-not-kept' | 'replica-memory' | 'taken-variables'
-  | 'probe-asks-nobody' | 'sentinel-hostname-if-new' | 'protected-mode-if-new' | 'only-in-swarm' | 'pod-address' | 'same-host-path'
+  | 'probe-asks-nobody' | 'sentinel-hostname-if-new' | 'protected-mode-if-new' | 'only-in-swarm' | 'pod-address' | 'same-host-path' | 'watched-addresses-not-kept' | 'default-cannot-load'
 
 /** A part that the review did not understand, and so says nothing about. */
 export type UnjudgedCode =

@@ -48,7 +48,7 @@ export function reviewFiles(given: readonly DeployFile[], { entry, wouldBeOpened
   nameServers(deployment.servers)
   checkServers(deployment)
   const cluster = checkCluster(deployment)
-  const roles = checkReplication(deployment)
+  const roles = checkReplication(deployment, cluster)
   reportLeftovers(deployment, chosen)
   if (!deployment.isExport) reportTemplates(deployment, files)
   checkExport(deployment, files)

@@ -31,13 +31,42 @@ it('names the settings that change a login', () => {
 })
 
 describe('roles after a failover', () => {
-  const watch = 'sentinel resolve-hostnames yes\nsentinel monitor shop main 6379 2\nsentinel auth-pass shop pw\n'
-  const kept = {
+  const watch = 'sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\nsentinel monitor shop main 6379 2\nsentinel auth-pass shop pw\n'
+  const kept: Folder = {
     ...compose(service('main', '/data/redis.conf'), service('copy', '/data/redis.conf'), ...['a', 'b', 'c'].map((name) => service(name, '/data/sentinel.conf --sentinel'))),
-    'main/redis.conf': LOGIN, 'copy/redis.conf': `${LOGIN}replicaof main 6379`, 'a/sentinel.conf': watch, 'b/sentinel.conf': watch, 'c/sentinel.conf': watch,
+    'main/redis.conf': `${LOGIN}replica-announce-ip main\n`, 'copy/redis.conf': `${LOGIN}replica-announce-ip copy\nreplicaof main 6379`, 'a/sentinel.conf': watch, 'b/sentinel.conf': watch, 'c/sentinel.conf': watch,
   }
 
   it('are kept in files that the servers can rewrite', () => expect(found(kept)).toEqual([]))
+
+  it.each<[string, string, string]>([
+    ['a/sentinel.conf', 'sentinel announce-hostnames yes', 'main,copy'],
+    ['main/redis.conf', 'replica-announce-ip main', 'main'],
+    ['copy/redis.conf', 'replica-announce-ip copy', 'copy'],
+  ])('depend on addresses that move if %s lacks %s', (path, line, names) => expect(found(edited(kept, path, line, ''))).toEqual([`watched-addresses-not-kept ${names}`]))
+
+  it('need no names with fixed addresses', () => {
+    const text = kept['compose.yaml']!.replace(/(main|copy): \{/g, (start, name) => `${start} networks: { default: { ipv4_address: 10.5.0.${name === 'main' ? 2 : 3} } },`)
+    const fixed = { ...kept, 'compose.yaml': `${text}networks: { default: { ipam: { config: [{ subnet: 10.5.0.0/16 }] } } }` }
+    expect(found(edited(fixed, 'a/sentinel.conf', 'sentinel announce-hostnames yes', ''))).toEqual([])
+  })
+
+  it.each<[string, string, string[]]>([
+    ['copy/redis.conf', 'replicaof main 6379', ['roles-not-kept copy']],
+    ['a/sentinel.conf', 'sentinel monitor shop main 6379 2', ['rewrite-repeats a sentinel monitor']],
+    ['a/sentinel.conf', 'user app on >pw ~* +@all', ['rewrite-repeats a user']],
+    ['main/redis.conf', 'user app on >pw ~* +@all', ['rewrite-repeats main user']],
+    ['main/redis.conf', 'hz 20', []],
+  ])('with a line of %s in an included file: %s', (path, line, findings) => {
+    const whole: Folder = { ...kept, [path]: `${line}\n${kept[path]!.replace(line, '')}` }
+    expect(found(whole)).toEqual([])
+    expect(found({ ...edited(whole, path, line, 'include /data/more.conf'), [path.replace(/\w+\.conf/, 'more.conf')]: line })).toEqual(findings)
+  })
+
+  it('cannot be given to a sentinel as arguments', () => {
+    const files = edited({ ...kept, 'a/sentinel.conf': watch.replace(/sentinel (monitor|auth).*/g, '') }, 'compose.yaml', '--sentinel', '--sentinel monitor shop main 6379 2 --sentinel auth-pass shop pw')
+    expect(found(files)).toEqual(['rewrite-repeats a sentinel monitor'])
+  })
 
   it('are not judged with servers that a sentinel remembers', () => {
     expect(found({ ...kept, 'a/sentinel.conf': `${watch}sentinel known-replica shop 10.0.0.9 6379\n` })).toEqual(['unread-part a sentinel known-replica'])
@@ -86,4 +115,20 @@ it('misses the volume of a Redis Stack that is asked to keep its keys', () => {
 it('does not guess the folder of an unknown image', () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: redis-patched, command: [redis-server, --appendonly, "yes"], volumeMounts: [{ name: d, mountPath: /data }] }], volumes: [{ name: d, hostPath: { path: /d } }] }\n'
   expect(found({ 'pod.yaml': pod }).filter((finding) => /^(keys-not-kept|unknown-image)/.test(finding))).toEqual([expect.stringMatching(/^unknown-image/)])
+})
+
+it.each<[string, string, string[]]>([
+  ['redis:7.4', 'user default off', ['default-cannot-load a']],
+  ['valkey/valkey:8.1', 'user default off +@all', ['default-cannot-load a']],
+  ['redis:7.4', 'user default on >pw ~* +@read', ['default-cannot-load a']],
+  ['redis:7.4', 'user default off ~* &* +@all', []],
+  ['redis:7.4', 'user default off\nappendonly no', []],
+  ['redis:6.2', 'user default off', []],
+  ['redis:8.6', 'user default off', []],
+  ['valkey/valkey:9.1', 'user default off', []],
+  ['redis:7.4', 'rename-command DEL ""', ['unread-part a rename-command del']],
+  ['redis:7.4', 'rename-command FLUSHALL ""', []],
+])('loads the append-only file of %s with %j', (image, lines, findings) => {
+  const files = { ...compose(service('a', '/data/r.conf').replace('redis:7.4', image)), 'a/r.conf': `appendonly yes\n${lines}` }
+  expect(found(files).filter((line) => line !== 'standalone a')).toEqual(findings)
 })

@@ -8,12 +8,14 @@ import { isUnknown } from '../unknown.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
 import { isAddressOf, isOwnMachine, mayBeOwnAddress, reach, serverAt, sharesNetwork, splitAddress } from './reach.ts'
 import { checkReplicaMemory, checkVersions } from './snapshots.ts'
+import { checkTransport, needsCertificate } from './transport.ts'
 
 /** Looks for what keeps the nodes of a cluster from meeting, or clients from following its redirects. @returns the cluster that would form */
 export function checkCluster(deployment: Deployment): Review['shape'] {
   const { findings, servers } = deployment
   const nodes = servers.filter((server) => isClustered(server) && server.isWhole)
   for (const node of nodes) checkNode(deployment, node, nodes)
+  checkNodeTransports(deployment, nodes)
   if (!deployment.isExport && !findings.all.some(({ detail }) => detail === 'cluster meet')) checkAddressesKept(deployment, nodes)
   // Beside replicas or sentinels, a cluster setting is a leftover.
   const isReplication = !servers.some(isClustered) && servers.some((server) => server.isSentinel || server.directives.has('replicaof'))
@@ -51,7 +53,7 @@ function createOptions(nodes: readonly Server[]): string {
   const usesTls = isOn(first, 'tls-cluster') || valueOf(first, 'port') === '0'
   return [
     nodes.length >= 6 && `--replicas ${replicasEach}`, isDefaultOff && '--user NAME', first.isWhole && accepts(first, NO_LOGIN) !== true && '--askpass',
-    usesTls && '--tls --cacert FILE', usesTls && !/^(no|optional)$/i.test(valueOf(first, 'tls-auth-clients') ?? '') && '--cert FILE --key FILE',
+    usesTls && '--tls --cacert FILE', usesTls && needsCertificate(first) && '--cert FILE --key FILE',
   ].filter(Boolean).join(' ')
 }
 
@@ -149,11 +151,11 @@ function checkCreation(deployment: Deployment, creation: Creation): Review['shap
   const { findings, servers } = deployment
   const { by, place, members, replicasEach, login } = creation
   const nodes = members.map((member) => serverAt(deployment, { name: by, place }, member, 'unknown-member'))
-  for (const node of nodes.filter((each) => each !== undefined)) {
+  for (const [at, node] of nodes.entries()) {
+    if (node === undefined) continue
     if (isOff(node)) findings.add('cluster-off', [node.name])
     if (knowsOthers(node)) findings.add('old-state', [node.name], valueOf(node, 'cluster-config-file') ?? 'nodes.conf')
-    if (!creation.usesTls && valueOf(node, 'port') === '0') findings.add('tls-incomplete', [by], '--tls')
-    if (creation.usesTls && node.isWhole && (valueOf(node, 'tls-port') ?? '0') === '0') findings.add('tls-incomplete', [node.name], 'tls-port')
+    checkCreateTransport(deployment, creation, node, splitAddress(members[at]!).port)
     // redis-cli goes on after a password that nobody asked for.
     if (login !== undefined && accepts(node, NO_LOGIN) !== true) checkLogin(deployment, by, login, node, '--cluster create -a')
   }
@@ -166,6 +168,21 @@ function checkCreation(deployment: Deployment, creation: Creation): Review['shap
   const primaries = Math.floor(count / (1 + replicasEach))
   if (primaries < 3 && isCounted) findings.add(creation.needsThree ? 'too-few-primaries' : 'few-primaries', [], primaries)
   return count === 0 || twice !== undefined ? undefined : { primaries, replicas: count - primaries }
+}
+
+function checkCreateTransport(deployment: Deployment, { by, transport }: Creation, node: Server, port: number): void {
+  const { findings } = deployment
+  if (transport === 'plain' && valueOf(node, 'port') === '0') return findings.add('tls-incomplete', [by], '--tls')
+  if (transport !== 'plain' && node.isWhole && (valueOf(node, 'tls-port') ?? '0') === '0') return findings.add('tls-incomplete', [node.name], 'tls-port')
+  checkTransport(deployment, by, transport, node, port)
+  // The nodes are told to meet at this port, and may look for the bus beside it.
+  if (node.isWhole && valueOf(node, 'port') !== '0' && (transport !== 'plain') !== isOn(node, 'tls-cluster')) findings.add('unread-part', [node.name], 'tls-cluster')
+}
+
+/** Which port nodes use for each other, if they don't all use TLS for both bus and replication or for neither, depends on their version. */
+function checkNodeTransports({ findings }: Deployment, nodes: readonly Server[]): void {
+  if (findings.has('tls-incomplete') || !nodes.some((node) => isOn(node, 'tls-cluster') || isOn(node, 'tls-replication'))) return
+  for (const node of nodes) for (const name of ['tls-cluster', 'tls-replication']) if (!isOn(node, name)) findings.add('unread-part', [node.name], `${name} no`)
 }
 
 /** The create command tells every other node to meet the first, at the address by which it knows the first itself. */

@@ -25,6 +25,10 @@ function isEnabled(rules: readonly string[]): boolean {
   return /^on$/i.test(rules.findLast((rule) => /^(on|off|reset)$/i.test(rule)) ?? '')
 }
 
+export function hasAllCommands(rules: readonly string[]): boolean {
+  return /^(\+@all|allcommands)$/i.test(rules.findLast((rule) => /^(\+@all$|allcommands$|-|nocommands$|reset$)/i.test(rule)) ?? '')
+}
+
 /** Where the user default gets its password; empty if that is `requirepass`. */
 export function passwordPlace(server: Server): string {
   return valueOf(server, 'aclfile') !== undefined ? 'aclfile' : server.users?.some(([name]) => name === 'default') === true ? 'user default' : ''

@@ -48,10 +48,6 @@ export function mayBeOwnAddress({ servers }: Deployment, { place }: Server, host
   return isUnknown(host) && !(unsetVariablesIn(host).length > 0 && servers.some((other) => other.place !== place && machineOf(other) === host))
 }
 
-export function answersAt(server: Server, port: number, usesTls: boolean): boolean {
-  return portsOf(server).clientPorts.includes(port) && usesTls === (Number(valueOf(server, 'tls-port')) === port)
-}
-
 /** The server that one finds at an address, seen from a place. */
 export function reach(deployment: Deployment, from: Place, host: string, port: number): Reached {
   if (Number.isNaN(port)) return 'unknown'

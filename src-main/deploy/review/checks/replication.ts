@@ -2,13 +2,15 @@ import { isIP } from 'node:net'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { greatest } from '../../../engine/extremes.ts'
 import { type Deployment, hasUnknownImage, isClustered, portsOf, sentinelOption, type Server, valueOf } from '../deployment.ts'
-import type { ReviewedNode } from '../review-data.ts'
+import type { Review, ReviewedNode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown, PERHAPS } from '../unknown.ts'
 import { checkAnnounced } from './cluster.ts'
 import { accepts, checkLogin, NO_LOGIN, replicaLogin } from './logins.ts'
-import { isAddressOf, isOwnMachine, machineOf, serverAt, sharesNetwork } from './reach.ts'
+import { isAddressOf, isOwnMachine, machineOf, serverAt, sharesNetwork, splitAddress } from './reach.ts'
+import { checkRewrite, checkRolesKept, checkWatchedAddresses } from './rewrites.ts'
 import { checkReplicaMemory, checkSnapshot, checkVersions } from './snapshots.ts'
+import { checkTransport, givenPort, transportFault, transportOf } from './transport.ts'
 
 const NOT_REPLICATED = / (acl|bgrewriteaof|bgsave|client|config|debug|keys|module|monitor|save|shutdown)$/
 /** What Sentinel sends to the servers that it watches. */
@@ -26,7 +28,7 @@ interface Watch {
 }
 
 /** Checks primaries, their replicas and their sentinels. @returns the role of each server */
-export function checkReplication(deployment: Deployment): Roles {
+export function checkReplication(deployment: Deployment, cluster: Review['shape']): Roles {
   const { servers, findings } = deployment
   const primaryOf = new Map(servers.filter((server) => server.directives.has('replicaof') && !isClustered(server) && !server.isSentinel).map((replica) => [replica, checkReplica(deployment, replica)]))
   const watches = servers.filter(({ isSentinel }) => isSentinel).flatMap((sentinel) => checkSentinel(deployment, sentinel))
@@ -34,6 +36,7 @@ export function checkReplication(deployment: Deployment): Roles {
   const inCycle = [...primaryOf.keys()].filter((replica) => serversAbove(replica, primaryOf).has(replica))
   if (inCycle.length > 0 && !deployment.hasRolesSetLater) findings.add('replica-cycle', inCycle.map(({ name }) => name))
   checkDatabases(deployment, servers.filter(isClustered), 'cluster-databases', '1')
+  if (cluster !== undefined) checkShards(deployment, cluster)
   const followed = new Set([...primaryOf.values(), ...watches.map(({ primary }) => primary)])
   const isOpen = followed.has(undefined) || servers.some(({ isWhole }) => !isWhole) || findings.has('unknown-command', 'unknown-image') || deployment.hasRolesSetLater
   const roleOf = (server: Server): ReviewedNode['role'] => {
@@ -54,6 +57,18 @@ export function checkReplication(deployment: Deployment): Roles {
   for (const [server, role] of roles) if (mayLead(role) && savesNothing(server)) findings.add('no-persistence', [server.name])
   for (const [{ name }, role] of roles) if (role === 'standalone' && !findings.has('cluster-off')) findings.add('standalone', [name])
   return roles
+}
+
+/** Any node of a cluster may be a primary, or the replica of any other. */
+function checkShards({ servers, findings, creations, hasOutsiders, hasRolesSetLater }: Deployment, { primaries, replicas }: NonNullable<Review['shape']>): void {
+  const nodes = servers.filter((server) => isClustered(server) && server.isWhole)
+  const fewest = Math.floor(replicas / primaries)
+  const neededBy = (node: Server): number => Number(valueOf(node, 'min-replicas-to-write'))
+  const lacking = nodes.filter((node) => neededBy(node) > fewest)
+  const mayGrow = hasOutsiders || hasRolesSetLater || creations.length !== 1 || findings.has('run-time-step', 'unknown-command', 'unknown-image', 'unread-script')
+  const isSure = !mayGrow && lacking.length === primaries + replicas && lacking.length === nodes.length
+  for (const node of lacking) findings.add(isSure ? 'too-few-replicas' : 'unread-part', [node.name], isSure ? `${neededBy(node)} > ${fewest}` : `min-replicas-to-write ${neededBy(node)}`)
+  for (const node of replicas === 0 ? [] : nodes) for (const name of [...mismatchesOf(nodes[0]!, node), ...mismatchesOf(node, nodes[0]!)]) if (name !== 'databases') findings.add('unread-part', [node.name], name)
 }
 
 /** Its primary, the one which that follows, and so on. */
@@ -82,6 +97,7 @@ function checkReplica(deployment: Deployment, replica: Server): Server | undefin
   if (primary === replica && !isOwnMachine(host) && !isAddressOf(replica.place, host) && machineOf(replica) !== host) return void deployment.findings.add('elsewhere', [replica.name], address)
   if (primary === replica || primary?.isSentinel === true) return void deployment.findings.add('unknown-primary', [replica.name], address)
   if (primary !== undefined && replica.isWhole) checkLogin(deployment, replica.name, replicaLogin(replica), primary, 'masterauth')
+  if (primary !== undefined) checkTransport(deployment, replica.name, transportOf(replica), primary, splitAddress(address).port)
   if (primary !== undefined) checkSnapshot(deployment, replica, primary)
   if (primary !== undefined) checkReplicaMemory(deployment, replica, primary)
   if (primary?.isWhole === true && replica.isWhole) for (const name of mismatchesOf(primary, replica)) deployment.findings.add('unread-part', [replica.name], name)
@@ -92,7 +108,7 @@ function checkReplica(deployment: Deployment, replica: Server): Server | undefin
 function mismatchesOf(primary: Server, replica: Server): string[] {
   const renamed = [...new Set([...primary.directives.keys(), ...replica.directives.keys()])].filter((name) => name.startsWith('rename-command '))
   const pingSeconds = Number(valueOf(primary, 'repl-ping-replica-period') ?? 10)
-  // A command that the primary has removed is never sent.
+  // No client can give the primary a command that it has removed. Those that it sends by itself are checked with the append-only file.
   const differs = (name: string): boolean => primary.directives.get(name)?.[1] !== '' && primary.directives.get(name)?.[1] !== replica.directives.get(name)?.[1]
   const hasFewerDatabases = Number(valueOf(replica, 'databases') ?? 16) < Number(valueOf(primary, 'databases') ?? 16)
   return [...renamed.filter((name) => differs(name) && !NOT_REPLICATED.test(name)), ...(hasFewerDatabases ? ['databases'] : []), ...(Number(valueOf(replica, 'repl-timeout') ?? 60) <= pingSeconds ? ['repl-timeout'] : [])]
@@ -104,12 +120,14 @@ function checkSentinel(deployment: Deployment, sentinel: Server): Watch[] {
   if (monitors.length === 0 && sentinel.isWhole && !findings.has('refused-setting')) findings.add('monitors-nothing', [sentinel.name])
   // A sentinel reconfigures the servers that it remembers, which may be those of an earlier deployment.
   for (const option of ['known-replica', 'known-slave', 'known-sentinel']) if (sentinelOption(sentinel, option) !== undefined) deployment.findings.add('unread-part', [sentinel.name], `sentinel ${option}`)
+  checkRewrite(deployment, sentinel)
   checkOwnAddress(deployment, sentinel, sentinelOption(sentinel, 'announce-ip')?.[0], sentinelOption(sentinel, 'announce-port')?.[0])
   return monitors.map(([, group = '', host = '', port = '', quorum = '']) => {
     const resolves = isBefore(sentinel.version, 602) || !sentinel.isWhole || asciiLower(sentinelOption(sentinel, 'resolve-hostnames')?.[0] ?? 'no') !== 'no'
     if (isIP(host) === 0 && !isUnknown(host) && !resolves) findings.add(hasUnknownImage(sentinel) ? 'sentinel-hostname-if-new' : 'sentinel-hostname', [sentinel.name], host)
     const primary = serverAt(deployment, sentinel, `${host}:${port}`, 'unknown-primary')
     if (primary?.isSentinel === true) findings.add('unknown-primary', [sentinel.name], `${host}:${port}`)
+    else if (primary !== undefined) checkTransport(deployment, sentinel.name, transportOf(sentinel), primary, Number(port))
     const isPublished = sentinel.place.published.some((each) => each.port === portsOf(sentinel).port)
     if (isPublished && primary?.place.kind === 'container' && isAddressOf(primary.place, host) && !sentinel.place.extraHosts.includes(host)) findings.add('sentinel-inside-address', [sentinel.name], givenAddress(sentinel, host, port))
     return { sentinel, group, host, quorum: Number(quorum), primary: primary?.isSentinel === true ? undefined : primary }
@@ -140,10 +158,14 @@ function checkNetworks({ findings }: Deployment, server: Server, primary: Server
   if (visitors.some(isApart)) findings.add('unread-part', [server.name], 'networks')
 }
 
-/** A script that asks for the primary at each start gives an address that is not known. */
-function checkRolesKept({ findings }: Deployment, group: readonly Server[]): void {
-  if (group.some((server) => !server.isWhole || isUnknown(valueOf(server, 'replicaof') ?? ''))) return
-  for (const { name, keepsRole } of group) if (!keepsRole) findings.add('roles-not-kept', [name])
+/** Sentinels connect to each replica and to each other, at the port that these give. After a failover the old primary does so too. */
+function checkGroupTransports(deployment: Deployment, sentinel: Server, peer: Server, primary: Server, replicas: readonly Server[]): void {
+  if (peer !== sentinel && transportOf(peer) !== undefined) checkTransport(deployment, sentinel.name, transportOf(sentinel), peer, givenPort(peer, sentinelOption(peer, 'announce-port')?.[0]))
+  for (const replica of replicas.filter((each) => transportOf(each) !== undefined)) {
+    const port = givenPort(replica, valueOf(replica, 'replica-announce-port'))
+    checkTransport(deployment, sentinel.name, transportOf(sentinel), replica, port)
+    if (transportFault(replica, port, transportOf(primary)) !== undefined) deployment.findings.add('unread-part', [primary.name], 'tls-replication')
+  }
 }
 
 function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf: ReadonlyMap<Server, Server | undefined>): void {
@@ -160,7 +182,7 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
   for (const [id, same] of Map.groupBy(watches, ({ sentinel }) => sentinelOption(sentinel, 'myid')?.[0])) {
     if (id !== undefined && !isUnknown(id) && same.length > 1) findings.add('same-sentinel-id', same.map(({ sentinel }) => sentinel.name))
   }
-  for (const { sentinel, group, primary } of watches) {
+  for (const [at, { sentinel, group, host, primary }] of watches.entries()) {
     // Sentinels meet a replica of a replica once they have promoted the server that it follows.
     const replicas = [...primaryOf.keys()].filter((replica) => primary !== undefined && replica !== primary && serversAbove(replica, primaryOf).has(primary))
     const login = { user: sentinelOption(sentinel, 'auth-user', group)?.[0], password: sentinelOption(sentinel, 'auth-pass', group)?.[0] }
@@ -176,11 +198,18 @@ function checkGroup(deployment: Deployment, watches: readonly Watch[], primaryOf
     checkNetworks(deployment, sentinel, primary, watches.map((watch) => watch.sentinel), sentinelOption(sentinel, 'announce-ip')?.[0])
     if (replicas.every((replica) => primaryOf.get(replica) !== primary || valueOf(replica, 'replica-priority') === '0') && isCounted && ![...primaryOf.values()].includes(undefined) && !deployment.hasRolesSetLater) findings.add('no-replica', [primary.name])
     if (replicas.length > 0 && !deployment.isExport) checkRolesKept(deployment, [primary, ...replicas, sentinel])
+    checkWatchedAddresses(deployment, sentinel, host, [primary, ...replicas])
+    checkGroupTransports(deployment, sentinel, watches[(at + 1) % watches.length]!.sentinel, primary, replicas)
+    for (const server of replicas.length === 0 ? [] : [primary, ...replicas]) {
+      checkRewrite(deployment, server)
+      checkOwnAddress(deployment, server, valueOf(server, 'replica-announce-ip'), valueOf(server, 'replica-announce-port'))
+    }
     // After a failover each of them may have to copy any other.
     for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
     for (const replica of replicas) {
       checkNetworks(deployment, replica, primaryOf.get(replica)!, [sentinel, ...replicas], valueOf(replica, 'replica-announce-ip'))
-      checkOwnAddress(deployment, replica, valueOf(replica, 'replica-announce-ip'), valueOf(replica, 'replica-announce-port'))
+      const needed = Number(valueOf(replica, 'min-replicas-to-write'))
+      if (needed > replicas.length) findings.add('unread-part', [replica.name], `min-replicas-to-write ${needed}`)
       if (primary.isWhole) checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')
     }
   }

@@ -5,8 +5,10 @@ import { shownPath } from '../opened-files.ts'
 import type { ReviewCode } from '../review-data.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
-import { accepts, checkPasswords, NO_LOGIN, passwordPlace } from './logins.ts'
-import { answersAt, boundHosts, isAddressOf, machineOf, reach, splitAddress } from './reach.ts'
+import { accepts, checkPasswords, hasAllCommands, NO_LOGIN, passwordPlace } from './logins.ts'
+import { boundHosts, isAddressOf, machineOf, reach, splitAddress } from './reach.ts'
+import { checkReplay } from './replay.ts'
+import { portsBehind, transportFault } from './transport.ts'
 
 /** Looks for what keeps any server from starting or from being reached, whatever its role. */
 export function checkServers(deployment: Deployment): void {
@@ -15,6 +17,7 @@ export function checkServers(deployment: Deployment): void {
     checkPasswords(deployment, server)
     checkTls(deployment, server)
     checkUnits(deployment, server)
+    checkReplay(deployment, server)
     reportUnread(deployment, server)
     const ports = listeningPorts(server)
     for (const port of ports.filter((each, at) => each > 0 && ports.indexOf(each) !== at)) deployment.findings.add('same-port', [server.name], port)
@@ -64,10 +67,6 @@ function reportUnread({ findings, servers }: Deployment, server: Server): void {
   }
 }
 
-function hasAllCommands(rules: readonly string[]): boolean {
-  return /^(\+@all|allcommands)$/i.test(rules.findLast((rule) => /^(\+@all$|allcommands$|-|nocommands$|reset$)/i.test(rule)) ?? '')
-}
-
 /** Sentinels find each other through a channel of the servers that they watch. From Redis 7 on, a user has no channel unless it is given. */
 function hasHelloChannel(server: Server, rules: readonly string[]): boolean {
   const byDefault = valueOf(server, 'acl-pubsub-default') ?? (isBefore(server.version, 700) ? 'allchannels' : 'resetchannels')
@@ -75,10 +74,10 @@ function hasHelloChannel(server: Server, rules: readonly string[]): boolean {
 }
 
 /** A script that waits for a PING goes on only if a running server answers it. */
-function checkPing(deployment: Deployment, { by, place, address, login, usesTls, isBeforeOwnServer }: Ping): void {
+function checkPing(deployment: Deployment, { by, place, address, login, transport, isBeforeOwnServer }: Ping): void {
   const { host, port } = splitAddress(address)
   const server = reach(deployment, place, host, port)
-  const isAnswered = typeof server !== 'string' && (server.place.kind === 'container' && !portsOf(server).clientPorts.includes(port) || answersAt(server, port, usesTls)) && (login === undefined || accepts(server, login) === true)
+  const isAnswered = typeof server !== 'string' && portsBehind(server, port).length > 0 && transportFault(server, port, transport) === undefined && (login === undefined || accepts(server, login) === true)
   // The pods of a StatefulSet may start one after the other.
   const mayWaitForItself = typeof server !== 'string' && isBeforeOwnServer && (server.startedBy === by || (place.kind === 'pod' && deployment.servers.some((each) => each.place === place)))
   if (!isAnswered || mayWaitForItself) deployment.findings.add('run-time-step', [by], isUnknown(address) ? 'ping' : `ping ${address}`)

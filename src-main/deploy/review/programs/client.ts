@@ -3,8 +3,9 @@ import { asciiLower } from '../../../engine/ascii.ts'
 import { SLOT_COUNT } from '../../../engine/key-slot.ts'
 import { isLoopback } from '../../../explorer/address.ts'
 import { accepts } from '../checks/logins.ts'
-import { answersAt, isAddressOf } from '../checks/reach.ts'
-import type { Login } from '../deployment.ts'
+import { isAddressOf } from '../checks/reach.ts'
+import { answersAt } from '../checks/transport.ts'
+import type { Login, Transport } from '../deployment.ts'
 import type { Machine } from '../machine.ts'
 import type { Call, Status } from '../shell/call.ts'
 import { print, printUnknown } from '../shell/text-tools.ts'
@@ -63,19 +64,19 @@ interface Question {
 /** A probe gets the reply of a running server. A script may wait for a reply, which is known only of PING. */
 function ask(machine: Machine, call: Call, { host, port, command, options }: Question): Status {
   const { name: by, place, image, hostname } = machine.setup
-  const [isPing, usesTls, login] = [command === 'ping', options.has('--tls'), loginOf(call, options)]
+  const [isPing, transport, login] = [command === 'ping', transportIn(options), loginOf(call, options)]
   const hasAddress = !options.has('-s') && !options.has('-u')
   const isOwn = hasAddress && (isLoopback(host) || host === hostname || isAddressOf(place, host))
   if (isOwn) machine.askedPorts.push(Number(port))
   if (isOwn && Number(port) > 0 && machine.openPorts?.includes(Number(port)) === false) return false
-  const server = machine.probed?.find((each) => isOwn && answersAt(each, Number(port), usesTls))
+  const server = machine.probed?.find((each) => isOwn && answersAt(each, Number(port), transport))
   if (server !== undefined) {
     const isLetIn = login !== undefined && accepts(server, login) === true
     if (isPing && isLetIn) return print(call, 'PONG\n')
     // Without -e, an error of the server is no failure of the client.
     return printUnknown(call) ?? (isLetIn || !options.has('-e') || undefined)
   }
-  if (isPing && hasAddress && image !== undefined) machine.pings.push({ by, place, address: `${host}:${port}`, login: call.isOutputUsed ? login : undefined, usesTls, isBeforeOwnServer: machine.servers.length === 0 })
+  if (isPing && hasAddress && image !== undefined) machine.pings.push({ by, place, address: `${host}:${port}`, login: call.isOutputUsed ? login : undefined, transport, isBeforeOwnServer: machine.servers.length === 0 })
   else if (call.isOutputUsed || !hasAddress) machine.mayStop(posix.basename(call.scope.scriptPath))
   return printUnknown(call)
 }
@@ -101,11 +102,24 @@ function create(machine: Machine, call: Call, members: readonly string[], option
   if (call.startedIn === machine) machine.mustReach(call)
   if (machine.isBlocked && call.isCertain && call.startedIn === machine) machine.findings.add('blocks-script', [by])
   for (const option of options.keys()) if (!CREATE_OPTION.test(option)) machine.findings.add('unread-part', [by], option.split('=')[0])
-  const isConfirmed = ['--cluster-yes', '--yes'].some((option) => options.has(option)) || call.input !== undefined || call.scope.get('REDISCLI_CLUSTER_YES') === '1'
-  if (!isConfirmed && image !== undefined && call.startedIn === machine && !machine.setup.isInteractive) machine.findings.add('not-confirmed', [by])
+  const isConfirmed = ['--cluster-yes', '--yes'].some((option) => options.has(option)) || call.scope.get('REDISCLI_CLUSTER_YES') === '1'
+  if (!isConfirmed) checkAnswer(machine, call)
   const replicasEach = Number(options.get('--cluster-replicas') ?? options.get('--replicas') ?? 0)
-  deployment.creations.push({ by, place, members, replicasEach, usesTls: options.has('--tls'), login: loginOf(call, options), version: call.program.endsWith('cli') ? image?.version : undefined, needsThree: /redis-(cli|trib)/.test(call.program) && image?.version?.server !== 'valkey' })
+  deployment.creations.push({ by, place, members, replicasEach, transport: transportIn(options), login: loginOf(call, options), version: call.program.endsWith('cli') ? image?.version : undefined, needsThree: /redis-(cli|trib)/.test(call.program) && image?.version?.server !== 'valkey' })
   return printUnknown(call)
+}
+
+/** redis-cli looks at the first three letters of its input, and the others at the first line. */
+function checkAnswer(machine: Machine, { input, program, startedIn }: Call): void {
+  const { name, image, isInteractive } = machine.setup
+  if (input === undefined) return image !== undefined && startedIn === machine && !isInteractive ? machine.findings.add('not-confirmed', [name]) : undefined
+  if ((program.endsWith('cli') ? /^yes/ : /^yes\r?(\n|$)/i).test(input.text)) return
+  if (isUnknown(input.text.split('\n')[0]!)) machine.findings.addUnknown(name, '--cluster create < stdin', input.text)
+  else machine.findings.add('not-confirmed', [name])
+}
+
+function transportIn(options: ReadonlyMap<string, string>): Transport {
+  return options.has('--tls') ? (options.has('--cert') ? 'certified' : 'anonymous') : 'plain'
 }
 
 function loginOf({ scope }: Call, options: ReadonlyMap<string, string>): Login | undefined {

@@ -3,6 +3,7 @@ import { isSyncUser } from '../../scripts/sync-user.ts'
 import { machineOf } from '../checks/reach.ts'
 import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, type StoredPath, valueOf } from '../deployment.ts'
 import type { FileTree } from '../file-tree.ts'
+import { BITNAMI_SENTINEL_FILE } from '../images.ts'
 import type { Machine } from '../machine.ts'
 import { readSettings, reportAbsent, type Settings } from '../settings/read-settings.ts'
 import { isBefore, type ServerVersion } from '../settings/versions.ts'
@@ -30,7 +31,7 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
   const server: Server = {
     ...settings, place, version: image?.version, startedBy: isStarted ? name : undefined, isInContainer: image !== undefined, isCertain: call.isCertain,
     name: image === undefined && configFile !== undefined ? (files.read(configFile)?.origin ?? name) : name,
-    keepsRole: keepsRole(machine, call, configFile), findsPeers: image?.family === 'bitnami-cluster',
+    ...afterRewrite(machine, settings, configFile), findsPeers: image?.family === 'bitnami-cluster',
     stateFile: storedPath(files, statePath), dataFile: storedPath(files, isFolderKnown ? dataPath(settings, folder, image?.version) : undefined), snapshotFile: storedPath(files, isFolderKnown ? snapshotPath(settings, folder) : undefined),
   }
   if (settings.isSentinel && (configFile === undefined || files.locate(configFile).mount?.isReadOnly === true)) findings.add('sentinel-file', [name])
@@ -44,10 +45,12 @@ export function startServer(machine: Machine, call: Call, isStarted = true): Sta
 }
 
 /** A failover is kept by a rewrite of the configuration file. That renames a new file onto it, which fails if the file is itself a mount. */
-function keepsRole({ files, setup }: Machine, { args }: Call, configFile: string | undefined): boolean {
-  if (configFile === undefined || files.written.has(configFile) || args.some((arg) => /^--(replica|slave)of\b/i.test(arg))) return false
+function afterRewrite({ files, setup }: Machine, { setOutside }: Settings, configFile: string | undefined): Pick<Server, 'keepsRole' | 'rereadsRewrite'> {
+  if (configFile === undefined || files.written.has(configFile) || configFile === BITNAMI_SENTINEL_FILE) return { keepsRole: false, rereadsRewrite: false }
   const { mount } = files.locate(configFile)
-  return setup.image === undefined || (mount?.isPersistent === true && mount.isReadOnly !== true && mount.target !== configFile)
+  // Docker restarts a container with the files that it had, and Kubernetes with those of the image.
+  const rereadsRewrite = mount === undefined ? setup.place.kind !== 'pod' : mount.isReadOnly !== true && mount.target !== configFile && (mount.isPersistent === true || setup.place.kind === 'pod')
+  return { rereadsRewrite, keepsRole: !setOutside.has('replicaof') && (setup.image === undefined || (rereadsRewrite && mount?.isPersistent === true)) }
 }
 
 function dataPath(settings: Settings, folder: string, version: ServerVersion | undefined): string | undefined {

@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { asciiLower, asciiTrim } from '../../../engine/ascii.ts'
-import { currentSentinelOption, readCommandLine, refusedSentinelLine } from '../../../engine/check-config.ts'
+import { allDirectives, currentSentinelOption, readCommandLine, refusedSentinelLine } from '../../../engine/check-config.ts'
 import { splitInlineArguments } from '../../../engine/resp/inline.ts'
 import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
 import { isSyncUser } from '../../scripts/sync-user.ts'
@@ -13,7 +13,7 @@ import { failsLater, type Line, type LineReader, NOT_KNOWN, refusalOf } from './
 import { isBefore, versionText } from './versions.ts'
 
 const MOST_INCLUDES = 50
-const ALIASES: ReadonlyMap<string, string> = new Map([['slaveof', 'replicaof'], ['primaryauth', 'masterauth'], ['primaryuser', 'masteruser'], ['slave-announce-ip', 'replica-announce-ip'], ['slave-announce-port', 'replica-announce-port']])
+const ALIASES: ReadonlyMap<string, string> = new Map([['primaryauth', 'masterauth'], ['primaryuser', 'masteruser'], ...allDirectives.flatMap(({ name, alias }) => (alias === undefined ? [] : [[alias, name] as const]))])
 /** That these are unknown is as it should be. The checks of logins say if it matters. */
 const SECRET = /^(requirepass|masterauth|user|auth-pass|sentinel-pass|tls-(client-)?key-file-pass)$/
 
@@ -24,6 +24,8 @@ export interface Settings {
   readonly sentinelLines: readonly (readonly string[])[]
   /** The name and rules of each ACL user; undefined if the ACL file is not known. */
   readonly users: readonly (readonly string[])[] | undefined
+  /** What included files and arguments set, such as `user` or `sentinel monitor`. A rewrite of the main file leaves those lines as they are. */
+  readonly setOutside: ReadonlySet<string>
   readonly isSentinel: boolean
   /** False if a file or a line is missing. What the others don't say may be said there. */
   readonly isWhole: boolean
@@ -46,7 +48,7 @@ export function readSettings(start: Start): Settings & { readonly configFile: st
   const commandLine = readCommandLine(start.args.map(bytesFromText))
   const configFile = commandLine.configFile === undefined ? undefined : posix.resolve(start.folder, textFromBytes(commandLine.configFile))
   const reader = new FileReader(start)
-  if (configFile !== undefined) reader.file(configFile)
+  if (configFile !== undefined) reader.file(configFile, true)
   if (commandLine.isFromStdin) reader.text(start.input, start.name, true)
   reader.text(textFromBytes(commandLine.lines), start.name, false)
   const isSentinel = start.isSentinel || commandLine.isSentinel
@@ -62,7 +64,8 @@ export function readSettings(start: Start): Settings & { readonly configFile: st
   const userLines = aclFile ? ofFile : declared
   reportRepeatedUsers(userLines ?? [], start)
   const users = userLines?.map(({ words, isCertain }) => [...words.slice(1), ...(isCertain ? [] : [unknown('user')])])
-  return { directives, sentinelLines, users, isSentinel, isWhole: reader.isWhole, configFile, folder: reader.folder }
+  const setOutside = new Set(reader.lines.filter((line) => line.isCertain && !reader.mainLines.has(line)).map(({ words: [name = '', option] }) => (name === 'sentinel' ? `${name} ${asciiLower(option ?? '')}` : (ALIASES.get(name) ?? name))))
+  return { directives, sentinelLines, users, setOutside, isSentinel, isWhole: reader.isWhole, configFile, folder: reader.folder }
 }
 
 /** Says that a file is not there, or that it is not known. */
@@ -76,6 +79,8 @@ export function reportAbsent(path: string, { name, files, findings }: Pick<Start
 
 class FileReader {
   readonly lines: Line[] = []
+  /** Those of them that stand in the configuration file itself. */
+  readonly mainLines = new Set<Line>()
   isWhole = true
   folder: string
   readonly #start: Start
@@ -86,16 +91,16 @@ class FileReader {
     this.folder = start.folder
   }
 
-  file(path: string): void {
+  file(path: string, isMain = false): void {
     const file = this.#start.files.read(path)
     if (file?.origin !== undefined && (file.hasMark === true || /\r[^\n]/.test(file.text) && !file.text.includes('\n'))) this.#start.findings.add('file-encoding', [file.origin])
     if (++this.#fileCount > MOST_INCLUDES) this.#start.findings.add('unread-part', [this.#start.name], 'include')
     else if (file === undefined) reportAbsent(path, this.#start)
-    else return this.text(file.text, file.origin ?? shownPath(path), true)
+    else return this.text(file.text, file.origin ?? shownPath(path), true, isMain)
     this.isWhole = false
   }
 
-  text(text: string, source: string, hasLineNumbers: boolean): void {
+  text(text: string, source: string, hasLineNumbers: boolean, isMain = false): void {
     for (const [at, raw] of text.split(/\r\n|\r|\n/).entries()) {
       const line = asciiTrim(raw.replaceAll(PERHAPS, ''))
       if (line === '' || line.startsWith('#')) continue
@@ -103,7 +108,7 @@ class FileReader {
       const where = hasLineNumbers ? `line ${at + 1}` : ''
       if (first === undefined) this.#unread('unreadable', source, `${where || 'arguments'}: unbalanced quotes`)
       else if (/[\u00a0\u3000]/.test(first + (words[0]?.[0] ?? ''))) this.#unread('odd-blank', source, at + 1)
-      else this.#line({ words: [isUnknown(first) ? first : asciiLower(first), ...words], source, where, isCertain: !raw.includes(PERHAPS) })
+      else this.#line({ words: [isUnknown(first) ? first : asciiLower(first), ...words], source, where, isCertain: !raw.includes(PERHAPS) }, isMain)
     }
   }
 
@@ -112,7 +117,7 @@ class FileReader {
     this.isWhole = false
   }
 
-  #line(line: Line): void {
+  #line(line: Line, isMain: boolean): void {
     const [name = '', value = ''] = line.words
     if (isUnknown(name)) {
       this.#start.findings.addUnknown(this.#start.name, line.source === this.#start.name ? 'arguments' : line.source, name)
@@ -124,6 +129,7 @@ class FileReader {
     } else {
       if (name === 'dir') this.folder = posix.resolve(this.folder, value)
       this.lines.push(line)
+      if (isMain) this.mainLines.add(line)
     }
   }
 }

@@ -19,7 +19,7 @@ export function followCompose(docker: Docker, file: DeployFile): void {
   const path = openedPath(file.path)
   const folder = posix.dirname(path)
   const compose = withOverride(deployment, path)
-  const variables = new Map([['PWD', folder], ...variablesOf(environmentText(deployment, file))])
+  const variables = new Map([['PWD', folder], ...environmentVariables(deployment, file)])
   const networks = fieldsOf(withVariables(compose['networks'], variables, unsetVariable))
   for (const key of compose['services'] === undefined && compose['include'] === undefined ? [] : otherFields(compose, COMPOSE_FILE)) deployment.findings.add('unread-part', [file.path], key)
   deployment.opened.near = folder
@@ -44,13 +44,14 @@ export function followCompose(docker: Docker, file: DeployFile): void {
   for (const service of services) if (!deployment.others.has(service.name)) checkDependencies(deployment, service, services)
 }
 
-/** `.env` is mostly kept out of a repository, and made from an example beside it. */
-function environmentText({ opened, findings }: Deployment, file: DeployFile): string {
+/** `.env` is mostly kept out of a repository, and made from an example beside it. What that leaves empty is for the user to fill in. */
+function environmentVariables({ opened, findings }: Deployment, file: DeployFile): [string, string][] {
   const path = ['', '.example', '.sample', '.template', '.dist'].map((ending) => posix.join(posix.dirname(openedPath(file.path)), `.env${ending}`)).find((each) => opened.files.has(each))
-  if (path === undefined) return ''
-  const { text } = opened.files.get(path)!
-  if (!path.endsWith('/.env') && [...variablesOf(text).keys()].some((name) => file.text.includes(`\${${name}`) || file.text.includes(`$${name}`))) findings.add('taken-variables', [file.path], shownPath(path))
-  return text
+  if (path === undefined) return []
+  const variables = [...variablesOf(opened.files.get(path)!.text)]
+  if (path.endsWith('/.env')) return variables
+  if (variables.some(([name]) => file.text.includes(`\${${name}`) || file.text.includes(`$${name}`))) findings.add('taken-variables', [file.path], shownPath(path))
+  return variables.filter(([, value]) => value !== '')
 }
 
 function composeAt(deployment: Deployment, path: string): Fields | undefined {

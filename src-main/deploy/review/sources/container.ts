@@ -107,6 +107,13 @@ function checkMemory({ name, memoryLimitBytes }: Container, { servers, findings 
   else if (isUnbounded && memoryLimitBytes > 0) findings.add('no-maxmemory', [name], limit)
 }
 
+/** Whether a mount shows that the keys were meant to be kept, though they are saved outside it. */
+function hasVolumeElsewhere({ opened }: Deployment, { image: { family }, mounts }: Container, dataPath: string): boolean {
+  const kept = mounts.filter(({ isPersistent }) => isPersistent === true)
+  if (family.startsWith('bitnami')) return kept.some(({ store, target }) => store !== opened || /\/data$|^\/(bitnami|var\/lib)\//.test(target))
+  return ['official', 'stack'].includes(family) && !isWithin(dataPath, '/data') && kept.some(({ store, target }) => store !== opened || (family === 'stack' && target === '/data'))
+}
+
 /** What keeps a server of a container from running, or from keeping its keys. */
 function checkServers(deployment: Deployment, container: Container, machine: Machine): void {
   const { name, image, place } = container
@@ -120,7 +127,7 @@ function checkServers(deployment: Deployment, container: Container, machine: Mac
     const { dataFile, stateFile, snapshotFile } = server
     // Without a mount and without a setting for it, nobody has asked to keep the keys.
     const isAskedToKeep = (isOn(server, 'appendonly') || server.directives.has('save')) && ['official', 'stack'].includes(image.family) && container.hasOtherMounts !== true
-    const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !(['official', 'stack'].includes(image.family) && !isWithin(dataFile.seenPath, '/data') && container.mounts.some(({ isPersistent, store, target }) => isPersistent === true && (store !== deployment.opened || (image.family === 'stack' && target === '/data'))))
+    const isInContainer = dataFile?.store === files.own && !isAskedToKeep && place.kind !== 'pod' && !hasVolumeElsewhere(deployment, container, dataFile.seenPath)
     const isReported = place.kind === 'pod' && stateFile?.isPersistent === false
     // Turning persistence on would not be enough here.
     if (dataFile === undefined && snapshotFile?.isPersistent === false && place.kind === 'pod' && !isReported && !server.directives.has('replicaof')) findings.add('keys-not-kept', [name], snapshotFile.seenPath)

@@ -36,7 +36,10 @@ function startAgain(first: Machine, words: readonly string[], files: FileTree): 
   second.follow(words)
   if (second.servers.length === 0 && second.findings.size === 0) return findings.add('fails-second-start', [setup.name])
   // A script may write the configuration only while there is none.
-  for (const [at, server] of servers.entries()) server.keepsRole = second.servers[at]?.keepsRole ?? server.keepsRole
+  for (const [at, server] of servers.entries()) {
+    server.keepsRole = second.servers[at]?.keepsRole ?? server.keepsRole
+    server.rereadsRewrite ||= second.servers[at]?.rereadsRewrite === true
+  }
   const countBefore = findings.size
   findings.addAll(second.findings)
   reportRemoved(first, files)
