@@ -28,7 +28,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the review in the page')).each(storyLooks('
 
     expect(await shownFor('mount-from-wrong-folder', ['missing-mount', 'unused-file'])).toContain(isEnglish ? 'Not judged' : '未能判断')
     expect(await shownFor('trailing-comment', ['refused-setting', 'refused-setting'])).toContain('cluster-enabled')
-    expect(await shownFor('sentinel', ['few-sentinels', 'roles-not-kept'])).toContain(isEnglish ? '1 primary, 1 replica, 1 sentinel' : '1 个哨兵')
+    expect(await shownFor('sentinel', ['few-sentinels', 'roles-not-kept', 'watched-addresses-not-kept'])).toContain(isEnglish ? '1 primary, 1 replica, 1 sentinel' : '1 个哨兵')
     expect(await page.getByTestId('review-caution').innerText()).toContain(isEnglish ? 'hold no keys yet' : '还没有键')
     expect(await shownFor('nodes-conf', ['slots-failed', 'few-primaries', 'node-failing'])).toContain('8192-16383')
     await page.getByTestId('review-paste').fill(`${'a'.repeat(40)} 10.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-16382`)
