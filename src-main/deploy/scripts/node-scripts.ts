@@ -139,7 +139,11 @@ check_node "$self"
 ! is_down "$self" || exit 0
 
 is_staying() { ask "$1" config get cluster-replica-no-failover | grep -qx no; }
-saves_keys() { ask "$self" config get appendonly | grep -qx yes || ask "$self" config get save | grep -q '^[0-9]'; }
+# The configuration may have been edited since the start.
+saves_keys() {
+  ask "$self" config get appendonly | grep -qx yes || ask "$self" config get save | grep -q '^[0-9]' || return 1
+  [ "$(persistence server "$(field "$self" config_file info server)")" != none ]
+}
 has_written_aof() { has_no_rewrite "$(ask "$self" info persistence)" || is_down "$self"; }
 
 ${FAIL_OVER}
@@ -150,7 +154,7 @@ hand_over() {
   check_node "$self"
   [ -n "$(echo "$own" | awk '$9 ~ /^[0-9]/')" ] || return 0
   known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
-  [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing, so it would lose all its keys."
+  [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing, now or from its next start, so it would lose all its keys."
   [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
   replica=$(echo "$known" | while read -r id node; do
     if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && is_staying "$node"; then echo "$node"; break; fi

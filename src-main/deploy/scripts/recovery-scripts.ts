@@ -2,6 +2,7 @@ import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import type { AddressOf } from '../placement.ts'
 import { clusterScript } from './script.ts'
+import { REFUSE_UNSAFE_SETTINGS } from './settings-reader.ts'
 import { ADMIT } from './sync-user.ts'
 
 /*
@@ -89,6 +90,9 @@ done
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
 const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*} aof=$(setting appendfilename "$@") aof_folder=$(setting appenddirname "$@")
 aof=\${aof:-appendonly.aof} aof_folder=$folder/\${aof_folder:-appendonlydir}
+${REFUSE_UNSAFE_SETTINGS}[ ! -e "$aof_folder/$aof.manifest" ] || ! "$1" --version | grep -q ' v=[0-6]\\.' ||
+  needs "Servers before 7.0 can't read $aof_folder. Start the newer version, or move that folder away if the node is a replica."
+saves=$(persistence "$@")
 # Only the names that the server loads count, not a copy beside them.
 has_aof() { is_there "$aof_folder/$aof.manifest" "$folder/$aof"; }
 snapshot=$(setting dbfilename "$@")
@@ -96,12 +100,18 @@ snapshot=$folder/\${snapshot:-dump.rdb}
 # free_name PREFIX ENDING: a name in the node's folder that no file has, with or without .hold.
 free_name() (name=$folder/$1-$(date +%s).$2; while is_there "$name" "$name.hold"; do name=$name.1; done; echo "$name")
 refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
-[ -s "$STATE" ] || [ "$(setting appendonly "$@")" != yes ] || ! has_aof || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
+has_keys() { case $saves in aof) has_aof ;; snapshots) [ -e "$snapshot" ] ;; *) false ;; esac; }
+has_slots() { [ -s "$STATE" ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; }
+[ -s "$STATE" ] || ! has_keys || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.
-if [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; then
+if has_slots && [ "$saves" = aof ]; then
   has_aof || [ ! -e "$snapshot" ] || fail "The node in $folder has no append-only file, and would ignore $snapshot and start as an empty primary. If it last ran without one, keep its files: start it with a 'save' interval such as 3600 1 and 'appendonly' set to no, set that to yes with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok, and set it to yes in the configuration too. Otherwise that snapshot may be old. Restore its files, or move all of them away to let a replica take over."
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
+elif has_slots && has_aof; then
+  for file in "$aof_folder"/* "$folder/$aof"; do
+    has_keys && [ ! "$file" -nt "$snapshot" ] || needs "It is a primary, and would ignore its append-only file and start with older keys or none. Set 'appendonly' to yes again. To do without that file, restart the node while it is a replica, or move the file away to give its keys up."
+  done
 elif has_stale_aof "$aof_folder"; then
   # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
   for unsaved in "$aof_folder/failed-rewrite" "$aof_folder"/temp-*.incr; do
@@ -110,7 +120,7 @@ elif has_stale_aof "$aof_folder"; then
     mv "$unsaved" "$aside.hold"
   done
   echo "The node in $folder stopped before it had saved its last sync, so its keys are old. It takes no part in failovers until it has synced. What it had saved of the writes after that sync is in $aside.hold."
-elif [ -s "$STATE" ] && [ "$(setting appendonly "$@")" = yes ] && ! has_aof && grep -q myself,slave "$STATE"; then
+elif [ -s "$STATE" ] && [ "$saves" = aof ] && ! has_aof && grep -q myself,slave "$STATE"; then
   # The server would ignore a snapshot, and then overwrite it.
   aside=$(free_name unsynced rdb).hold
   if [ -e "$snapshot" ]; then mv "$snapshot" "$aside"; else : > "$aside"; fi
@@ -121,14 +131,14 @@ fi
 export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
 
 /** Ends the script if the node at `$STATE` has its keys on disk. Its settings may have been edited since the export, so those of this start decide. */
-export const EXIT_WITH_KEYS = `${REFUSE_WITHOUT_KEYS}if [ "$(setting appendonly "$@")" != yes ] && has_aof; then
+export const EXIT_WITH_KEYS = `${REFUSE_WITHOUT_KEYS}if [ "$saves" != aof ] && has_aof; then
   # It falls behind from now on, and a later start must not take it for current.
   aside=$(free_name unloaded aof)
   if [ -e "$aof_folder/$aof.manifest" ]; then mv "$aof_folder" "$aside"; else mv "$folder/$aof" "$aside"; fi
   echo "The node in $folder starts without its append-only file, which is now $aside."
 fi
-# Without any save line, a server makes snapshots. It loads one even if it makes none.
-if [ "$(setting appendonly "$@")" = yes ] || [ -n "$(setting save "$@")" ] || ! grep -q '^ *save ' "$2"; then
+# A server loads a snapshot even if it makes none.
+if [ "$saves" = aof ] || has_keys; then
   [ ! -s "$STATE" ] || exit 0
 elif [ -e "$snapshot" ]; then
   aside=$(free_name unloaded rdb)

@@ -1,5 +1,6 @@
 import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
+import { SETTINGS_FUNCTIONS } from './settings-reader.ts'
 
 /* Scripts are POSIX sh, and use only the tools that both Debian's slim image and BusyBox have. */
 
@@ -28,12 +29,7 @@ TIMEOUT=
 ! command -v timeout >/dev/null || TIMEOUT='timeout 5'
 cli() { $TIMEOUT ${server}-cli${tlsOptions} "$@"; }
 
-# setting NAME SERVER CONF [OPTION VALUE...]: the value that the server gets from this command line.
-setting() (
-  name=$1 conf=$3; shift 3
-  { cat "$conf"; printf '\n%s %s' "$@" | sed 's/^--//'; } | tr -d '"\r' | awk -v name="$name" '$1 == name { sub(/^ *[^ ]+ +/, ""); sub(/ +$/, ""); value = $0 } END { print value }'
-)
-own_address() { echo "$(setting cluster-announce-ip "$@"):$(setting ${tls === undefined ? 'port' : 'tls-port'} "$@")"; }
+${SETTINGS_FUNCTIONS}own_address() { echo "$(setting cluster-announce-ip "$@"):$(setting ${tls === undefined ? 'port' : 'tls-port'} "$@")"; }
 
 ${FUNCTIONS}`
   return { path: 'common.sh', text }

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lacksNamespaces } from '../../support/network-namespace.ts'
 import { slotscope } from '../../support/program.ts'
-import { isKindMissing } from '../../support/server-kinds.ts'
+import { isKindMissing, serverProgram } from '../../support/server-kinds.ts'
 import { until } from '../../support/until.ts'
 import { ExportLab, expectSuccess } from './export-lab.ts'
 
@@ -119,6 +119,46 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
       await shell(`${crash}\n./start.sh 7001`)
       await untilSays('./cli.sh -p 7001 get b', /^later/)
     })
+  })
+
+  it('loads its append-only file however the setting is written', async () => {
+    const { shell } = await started(...ONE_SHARD, '--replicas', '0')
+    const edit = `sed -i /^appendonly/d conf/*\nprintf "  AppendOnly\\t'Yes'\\r\\n" > common.conf\necho 'include "../../common.conf"' >> conf/redis-7000.conf`
+    expect(await shell(`./stop.sh\n${edit}\n./start.sh\n./wait-ready.sh\n./cli.sh get b`)).toMatch(/kept\n$/)
+  })
+
+  it('starts no node with a setting that would defeat a guard or the password', async () => {
+    const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
+    await shell('./stop.sh\ncp conf/redis-7000.conf plain.conf\necho "user app on >pw" > data/7000/users.acl')
+    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default' }
+    for (const [line, cause] of Object.entries(edits)) {
+      const start = await lab.shell(`{ cat plain.conf; echo '${line}'; } > conf/redis-7000.conf\nREDIS_PASSWORD=pw ./start.sh`)
+      expect(start, line).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) as string })
+    }
+    await shell('echo "user default on >pw ~* +@all" >> data/7000/users.acl\nREDIS_PASSWORD=pw ./start.sh')
+  })
+
+  it('neither stops nor starts a primary whose next start would ignore its keys', async () => {
+    const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
+    await shell(`cp conf/redis-7000.conf plain.conf\n./cli.sh save\nsleep 0.1\n./cli.sh set b later\nprintf "appendonly no\\nsave ''\\n" >> conf/redis-7000.conf`)
+    expect(await lab.shell('./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('would lose all its keys') as string })
+    await shell('kill -9 "$(cat data/7000/redis.pid)"\nsleep 0.3')
+    for (const more of ['', 'save 3600 1']) expect((await lab.shell(`echo ${more} >> conf/redis-7000.conf\n./start.sh`)).stderr).toContain('would ignore its append-only file')
+    expect(await shell('cp plain.conf conf/redis-7000.conf\n./start.sh\n./wait-ready.sh\n./cli.sh get b')).toMatch(/later\n$/)
+  })
+
+  it.skipIf(isKindMissing('redis-6.2', WHAT))('starts no server that is too old for its append-only file', async () => {
+    const { lab } = await started(...ONE_SHARD, '--replicas', '0')
+    const start = await lab.shell(`./stop.sh\n./start-node.sh '${serverProgram('redis-6.2')}' conf/redis-7000.conf`)
+    expect(start).toMatchObject({ code: 1, stderr: expect.stringContaining("before 7.0 can't read") as string })
+  })
+
+  it('with snapshots alone starts no primary that has lost a file before its replica has taken over', async () => {
+    const { lab, shell, untilSays } = await started('--no-persistence')
+    await shell('echo save 3600 1 >> conf/redis-7000.conf\n./cli.sh save\n./cli.sh wait 1 5000\nkill -9 "$(cat data/7000/redis.pid)"\nsleep 0.3\nmv data/7000/nodes.conf .')
+    expect((await lab.shell('./start.sh 7000')).stderr).toContain('keys but no nodes.conf')
+    await shell('mv nodes.conf data/7000\nrm data/7000/dump.rdb\n./start.sh 7000\n./wait-ready.sh')
+    await untilSays('./cli.sh -p 7001 get b', /^kept/)
   })
 
   it('without persistence loads no old snapshot', async () => {
