@@ -7,7 +7,7 @@ import type { ExportLab } from './export-lab.ts'
 import { type Env, signal } from './paper-network.ts'
 
 /** What Debian's slim image and Alpine both have. */
-const IMAGE_TOOLS = ['sh', 'awk', 'cat', 'cut', 'date', 'dirname', 'grep', 'mv', 'od', 'sed', 'seq', 'sleep', 'sort', 'timeout', 'tr']
+const IMAGE_TOOLS = ['sh', 'awk', 'cat', 'cut', 'date', 'dirname', 'grep', 'mv', 'od', 'rm', 'sed', 'seq', 'sleep', 'sort', 'tail', 'timeout', 'touch', 'tr']
 
 /** The tools of an image, or `machine` for all that this machine has. */
 export type Tools = 'debian' | 'busybox' | 'machine'
