@@ -4,7 +4,7 @@ import type { CommandFacts } from '../command-facts.ts'
 /**
  * What a command does to its keys. `replace`: it sets or removes the value, whatever that was, as any script may. `element`: it does so with some fields or members.
  * `add`: it adds to the value or depends on it, so that among such commands any order keeps what each has done. `pop`: it only
- * takes from it, which no other command can undo.
+ * takes from it. A pop holds back no earlier write, because a queue's consumers would fail its producers.
  */
 export type ChangeKind = 'replace' | 'expire' | 'element' | 'add' | 'pop'
 
