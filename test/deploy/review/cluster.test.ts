@@ -18,6 +18,10 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its 
     expect(reviewOf(exported(3, 1, layout))).toMatchObject({ findings: [], shape: { primaries: 3, replicas: 3 }, nodes: { length: 6 } })
   })
 
+  it.runIf(format === 'redis-conf')('is judged with 40 nodes on one machine', () => {
+    expect(reviewOf(exported(20, 1)).findings).toEqual([])
+  }, 120_000)
+
   it('is read down to its settings', () => {
     const misspelt = Object.fromEntries(Object.entries(exported(3, 1)).map(([path, text]) => [path, text.replace('cluster-node-timeout', 'cluster-node-timout')]))
     expect(found(misspelt)).toEqual([expect.stringMatching(/^refused-setting .* cluster-node-timout: there is no such setting$/), expect.stringMatching(/^edited-export /)])

@@ -14,6 +14,8 @@ import { inputOf, print, TEXT_TOOLS } from './text-tools.ts'
 type Of<Kind> = Command & { readonly kind: Kind }
 type Jump = 'exit' | 'return' | 'break' | 'continue'
 
+/** These scripts of an export start no server and change no setting, and reading them for each node would take most of the steps. */
+const RUN_TIME_GUARDS = new Set(['before-start.sh', 'allow-syncs.sh'])
 const MOST_DEPTH = 300
 const MOST_ROUNDS = 1000
 const MOST_TRIES = 20
@@ -441,6 +443,7 @@ export class ScriptReader implements Expanding {
     const file = this.#system.files.read(posix.resolve(this.scope.folder, path))
     if (file === undefined) return this.#system.otherProgram(this.#callOf(path.includes('/') ? path : `./${path}`, args, context))
     if (/\r/.test(file.text.slice(0, file.text.indexOf('\n') + 1 || undefined))) this.#system.mistake('crlf-script', file.origin ?? path)
+    if (this.#system.isExport && RUN_TIME_GUARDS.has(posix.basename(path))) return true
     return this.#guarded(file.origin ?? path, () => this.#process(file.text, path, args, context))
   }
 
