@@ -1,6 +1,6 @@
 import type { DeployFile } from '../deploy-data.ts'
 import type { AddressOf, PlannedNode } from '../placement.ts'
-import { REPLACE_LOST_PRIMARY } from './recovery-scripts.ts'
+import { CHOOSE_BY_HAND, REPLACE_LOST_PRIMARY } from './recovery-scripts.ts'
 import { clusterScript } from './script.ts'
 
 export function rangeWords({ slotRanges }: Pick<PlannedNode, 'slotRanges'>): string {
@@ -75,6 +75,9 @@ smallest_shard() {
   for each in $NODES; do ! serves_slots "$each" || { id=$(id_of "$each") && echo "$(size_of "$id") $id"; }; done | sort -n | awk 'NR == 1 { print $2 }' | grep .
 }
 
+# may_follow NODE ID
+may_follow() { ask "$1" cluster nodes | grep -q "^$2 .*connected [0-9]" || knows_all_slots "$1"; }
+
 # follow NODE MATE SIZE. A node that has slots or a primary stays as it is.
 # An earlier export with fewer replicas gave the ports to other shards, so the planned shard may have its SIZE already.
 follow() {
@@ -82,6 +85,7 @@ follow() {
   own=$(id_of "$1") && shard=$(shard_of "$2") || fail "$1 or $2 does not answer."
   [ "$(size_of "$shard")" -lt "$3" ] || shard=$(smallest_shard "$1") ||
     fail "The shard of $2 has its $3 nodes already, so the shards are not those of this export. Give $1 a primary on another machine with CLUSTER REPLICATE, and run this again."
+  within 20 may_follow "$1" "$shard" || fail "The shard of $2 has no primary with slots, and a replica may have its only keys. ${CHOOSE_BY_HAND}."
   must "$1" cluster replicate "$shard"
   NEW_REPLICAS="$NEW_REPLICAS $own" SHARD_IDS=$(echo "$SHARD_IDS" | sed "s/$own/$shard/")
 }

@@ -24,8 +24,11 @@ ${first}[ -n "$REDIS_PASSWORD" ] || [ -z "$own_auth" ] || exec "$@"
 masterauth none
 END
 
-# Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines.
+# Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines, unless it has a login of its own.
 escaped=$(printf %s "$REDIS_PASSWORD" | od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')
+[ -z "$own_user" ] || [ -z "$own_auth" ] || exec "$@" --include /dev/fd/3 3<<END
+requirepass "$escaped"
+END
 exec "$@" --include /dev/fd/3 3<<END
 requirepass "$escaped"
 masterauth "$escaped"
@@ -139,10 +142,13 @@ check_node "$self"
 ! is_down "$self" || exit 0
 
 is_staying() { ask "$1" config get cluster-replica-no-failover | grep -qx no; }
-# The configuration may have been edited since the start.
+# The next start must load a file that the node writes now. The configuration or the running settings may have been changed.
 saves_keys() {
-  ask "$self" config get appendonly | grep -qx yes || ask "$self" config get save | grep -q '^[0-9]' || return 1
-  [ "$(persistence server "$(field "$self" config_file info server)")" != none ]
+  case $(persistence server "$(field "$self" config_file info server)") in
+    aof) ask "$self" config get appendonly | grep -qx yes ;;
+    snapshots) ask "$self" config get save | grep -q '^[0-9]' ;;
+    *) false ;;
+  esac
 }
 has_written_aof() { has_no_rewrite "$(ask "$self" info persistence)" || is_down "$self"; }
 
@@ -154,7 +160,7 @@ hand_over() {
   check_node "$self"
   [ -n "$(echo "$own" | awk '$9 ~ /^[0-9]/')" ] || return 0
   known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
-  [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing, now or from its next start, so it would lose all its keys."
+  [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing that its next start would load, so it would lose its keys."
   [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
   replica=$(echo "$known" | while read -r id node; do
     if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && is_staying "$node"; then echo "$node"; break; fi

@@ -6,8 +6,8 @@ import { REFUSE_UNSAFE_SETTINGS } from './settings-reader.ts'
 import { ADMIT } from './sync-user.ts'
 
 /*
- * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So no node sends a copy until it has its place
- * in the cluster. A node without keys also first lets a running replica take over.
+ * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So until a node has its place in the cluster, it lacks
+ * the user that replicas log in as, and delays full syncs. A node without keys also first lets a running replica take over.
  */
 
 /** The largest value of repl-diskless-sync-delay. Unlike an ACL rule, a delay needs no user in the configuration, which would rule out an aclfile. */
@@ -48,7 +48,8 @@ has_place() {
   role=$(ask "$self" info replication)
   if has "$role" role:slave; then has "$role" master_link_status:up || { greet_primary; false; }; return; fi
   has "$role" role:master || return 1
-  serves_slots "$self" || ask "$self" cluster nodes | awk '$3 ~ /myself/ { id = $1 } { followed[$4] } END { exit !(id != "" && id in followed) }'
+  ! serves_slots "$self" || return 0
+  knows_all_slots "$self" && ask "$self" cluster nodes | awk '$3 ~ /myself/ { id = $1 } { followed[$4] } END { exit !(id != "" && id in followed) }'
 }
 
 allow() {
@@ -70,7 +71,8 @@ allow_failover() {
 
 ${MARK_FAILED_REWRITE}
 rounds=0
-until admit_self && has_place && allow_failover "$@" && allow "$@"; do
+# Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.
+until { knows_all_slots "$self" || has_place; } && admit_self && has_place && allow_failover "$@" && allow "$@"; do
   # SERVER_PID ends early if the server runs as a daemon.
   kill -0 "$SERVER_PID" 2>/dev/null || within 30 is_live "$self" || exit 0
   rounds=$((rounds + 1))
@@ -102,9 +104,10 @@ free_name() (name=$folder/$1-$(date +%s).$2; while is_there "$name" "$name.hold"
 refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
 has_keys() { case $saves in aof) has_aof ;; snapshots) [ -e "$snapshot" ] ;; *) false ;; esac; }
 has_slots() { [ -s "$STATE" ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; }
-[ -s "$STATE" ] || ! has_keys || refuse 'keys but no nodes.conf. It would claim their slots with keys that may be old'
+[ -s "$STATE" ] || [ "$saves" = none ] || ! { has_aof || [ -e "$snapshot" ]; } ||
+  refuse 'keys but no nodes.conf. It would overwrite them, or claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.
-if has_slots && [ "$saves" = aof ]; then
+if [ "$saves" = aof ] && { has_slots || { ! has_aof && [ -e "$snapshot" ] && ! grep -q myself,slave "$STATE"; }; }; then
   has_aof || [ ! -e "$snapshot" ] || fail "The node in $folder has no append-only file, and would ignore $snapshot and start as an empty primary. If it last ran without one, keep its files: start it with a 'save' interval such as 3600 1 and 'appendonly' set to no, set that to yes with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok, and set it to yes in the configuration too. Otherwise that snapshot may be old. Restore its files, or move all of them away to let a replica take over."
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
@@ -156,10 +159,11 @@ newest_of() (
   best='' furthest=-1 history=''
   for node in "$@"; do
     state=$(ask "$node" info)
-    has "$state" role:slave && has "$state" loading:0 || fail "$node does not answer as a replica, and may have the newest keys."
-    ! has "$state" slave_priority:0 || fail "$node is kept out of failovers by replica-priority 0: it stopped before it had saved its last sync, so its keys are old, or it had no append-only file."
+    # INFO says role:master of a replica that has started without its primary's address.
+    is_replica "$node" && has "$state" loading:0 || fail "$node does not answer as a replica, and may have the newest keys."
+    ask "$node" config get replica-priority | grep -q '^[1-9]' || fail "$node is kept out of failovers by replica-priority 0: it stopped before it had saved its last sync, so its keys are old, or it had no append-only file."
     id=$(echo "$state" | sed -n 's/^master_replid://p') offset=$(echo "$state" | sed -n 's/^master_repl_offset://p')
-    if [ $# -gt 1 ] && { [ "$id" != "\${history:-$id}" ] || has "$state" master_link_down_since_seconds:-1; }; then
+    if [ $# -gt 1 ] && { [ "$id" != "\${history:-$id}" ] || has "$state" master_link_down_since_seconds:-1 || has "$state" role:master; }; then
       fail "Nothing shows which of $* has the newest keys: one has restarted, or has copied another primary."
     fi
     history=$id
@@ -214,8 +218,13 @@ spares_replicas() (
 
 /** A replica that has restarted does not stand for election by itself, because it cannot tell how old its keys are. The script has all nodes in `$NODES`. */
 export const REPLACE_LOST_PRIMARY = `${NEWEST_OF}
-# is_replaced ID: a node has seen another one take the slots of this primary.
-is_replaced() { for each in $NODES; do ask "$each" cluster nodes; done | awk -v id="$1" '$1 == id && NF < 9 { found = 1 } END { exit !found }'; }
+# is_replaced LINE: a node serves a slot of the primary that has this line of CLUSTER NODES, with a later epoch. Only its own word counts: other views may be old.
+is_replaced() {
+  { echo "$1"; for each in $NODES; do own_line "$each" || :; done; } | awk '
+    NR == 1 { epoch = $7 + 0; slot = $9 + 0; next }
+    $7 + 0 > epoch { for (n = 9; n <= NF; n++) { last = split($n, ends, "-"); if ($n ~ /^[0-9]/ && ends[1] + 0 <= slot && slot <= ends[last] + 0) found = 1 } }
+    END { exit !found }'
+}
 
 # replace_lost_primary IDS NODE...: if some of these nodes follow a primary that is gone and has none of the IDS of all nodes, the newest takes over.
 # It fails if their shard is left without a primary.
@@ -225,7 +234,7 @@ replace_lost_primary() (
   for node in "$@"; do
     primary=$(primary_of "$node")
     case "- $ids" in *"$primary"*) continue ;; esac
-    if ask "$node" cluster nodes | grep -Eq "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]" && ! is_replaced "$primary"; then lost=$primary; break; fi
+    if lost_line=$(ask "$node" cluster nodes | grep -E "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]") && ! is_replaced "$lost_line"; then lost=$primary; break; fi
   done
   [ -n "$lost" ] || exit 0
   orphans=$(for node in "$@"; do primary=$(primary_of "$node"); [ "\${primary:-$lost}" != "$lost" ] || echo "$node"; done)
@@ -233,7 +242,7 @@ replace_lost_primary() (
   echo "The primary $lost has lost its files. $best takes over."
   # Too few primaries may be left to vote. A takeover asks nobody, so it would also depose a replica that has won meanwhile.
   for mode in force takeover; do
-    [ "$(primary_of "$best")" = "$lost" ] && ! is_replaced "$lost" || exit 0
+    [ "$(primary_of "$best")" = "$lost" ] && ! is_replaced "$lost_line" || exit 0
     ask "$best" cluster failover "$mode" >/dev/null
     ! within 6 serves_slots "$best" || exit 0
   done

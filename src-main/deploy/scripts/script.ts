@@ -58,6 +58,8 @@ is_free() (line=$(own_line "$1") && echo "$line" | awk '{ exit $4 != "-" || NF >
 is_replica() { ask "$1" cluster nodes | grep -q myself,slave; }
 primary_of() { ask "$1" cluster nodes | awk '$3 ~ /myself/ { print $4 }'; }
 serves_slots() { ask "$1" cluster nodes | awk '$3 ~ /myself/ && $9 ~ /^[0-9]/ { found = 1 } END { exit !found }'; }
+# A node that has lost its files learns who serves a slot only from that owner, so it sees all slots served once a replica has taken over.
+knows_all_slots() { has "$(ask "$1" cluster info)" cluster_slots_assigned:16384; }
 ids_of() { ask "$1" cluster nodes | awk '$2 ~ /@/ && $3 !~ /handshake/ { print $1 }'; }
 same_cluster() { { ids_of "$1"; ids_of "$2"; } | awk 'seen[$1]++ { found = 1 } END { exit !found }'; }
 open_slots() (line=$(own_line "$1") && echo "$line" | awk '{ for (at = 9; at <= NF; at++) if ($at !~ /^[0-9]/) print $at }' | sort)

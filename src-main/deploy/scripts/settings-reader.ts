@@ -54,4 +54,6 @@ acl=$(setting aclfile "$@")
 case $acl in '' | /*) ;; *) acl=$folder/$acl ;; esac
 [ -z "$REDIS_PASSWORD" ] || [ -z "$acl" ] || awk '$1 == "user" && $2 == "default" && tolower($0) !~ /[ \t]nopass/ { found = 1 } END { exit !found }' "$acl" ||
   needs "Its aclfile replaces the password, so $acl needs a line that gives the user default the cluster's password."
+[ -z "$REDIS_PASSWORD" ] || ! settings "$@" | grep -Eiq '^user (default|sync-[^ ]*)[[:space:]](.*[[:space:]])?nopass' ||
+  needs "A 'user' line with nopass in its configuration, as CONFIG REWRITE leaves one, would let clients in without the password. Remove that line."
 `

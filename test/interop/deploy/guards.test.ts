@@ -130,18 +130,18 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('starts no node with a setting that would defeat a guard or the password', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell('./stop.sh\ncp conf/redis-7000.conf plain.conf\necho "user app on >pw" > data/7000/users.acl')
-    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default' }
+    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'user default on nopass +@all': 'nopass' }
     for (const [line, cause] of Object.entries(edits)) {
       const start = await lab.shell(`{ cat plain.conf; echo '${line}'; } > conf/redis-7000.conf\nREDIS_PASSWORD=pw ./start.sh`)
       expect(start, line).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) as string })
     }
-    await shell('echo "user default on >pw ~* +@all" >> data/7000/users.acl\nREDIS_PASSWORD=pw ./start.sh')
+    await shell('{ cat plain.conf; echo aclfile users.acl; } > conf/redis-7000.conf\necho "user default on >pw ~* +@all" >> data/7000/users.acl\nREDIS_PASSWORD=pw ./start.sh')
   })
 
   it('neither stops nor starts a primary whose next start would ignore its keys', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell(`cp conf/redis-7000.conf plain.conf\n./cli.sh save\nsleep 0.1\n./cli.sh set b later\nprintf "appendonly no\\nsave ''\\n" >> conf/redis-7000.conf`)
-    expect(await lab.shell('./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('would lose all its keys') as string })
+    expect(await lab.shell('./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('would lose its keys') as string })
     await shell('kill -9 "$(cat data/7000/redis.pid)"\nsleep 0.3')
     for (const more of ['', 'save 3600 1']) expect((await lab.shell(`echo ${more} >> conf/redis-7000.conf\n./start.sh`)).stderr).toContain('would ignore its append-only file')
     expect(await shell('cp plain.conf conf/redis-7000.conf\n./start.sh\n./wait-ready.sh\n./cli.sh get b')).toMatch(/later\n$/)
@@ -159,6 +159,42 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     expect((await lab.shell('./start.sh 7000')).stderr).toContain('keys but no nodes.conf')
     await shell('mv nodes.conf data/7000\nrm data/7000/dump.rdb\n./start.sh 7000\n./wait-ready.sh')
     await untilSays('./cli.sh -p 7001 get b', /^kept/)
+  })
+
+  it('overwrites no snapshot that was put into the folder of a new node', async () => {
+    const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
+    await shell('./stop.sh\nrm -r data/7000/appendonlydir data/7000/nodes.conf')
+    expect(await lab.shell('./start.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('keys but no nodes.conf') as string })
+    await shell('grep -q kept data/7000/dump.rdb')
+  })
+
+  it('stops no lone primary whose append-only file was switched off at run time', async () => {
+    const { lab } = await started(...ONE_SHARD, '--replicas', '0')
+    expect(await lab.shell('./cli.sh config set appendonly no\n./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('would lose its keys') as string })
+  })
+
+  it('keeps a login for replicas that the operator has set', async () => {
+    const { shell } = await started(...ONE_SHARD, '--replicas', '0')
+    expect(await shell('./stop.sh\nprintf "masteruser own\\nmasterauth other\\n" >> conf/redis-7000.conf\nexport REDIS_PASSWORD=pw\n./start.sh\n./cli.sh config get masterauth')).toMatch(/\nother\n$/)
+  })
+
+  it('sends a waiting replica no empty copy when a tool asks for one, and promotes it after its own restart', async () => {
+    const { shell, untilSays } = await started(...ONE_SHARD)
+    await untilSays('./cli.sh -p 7001 dbsize', /^1/)
+    await shell('./stop.sh\nrm -r data/7000\n./start.sh')
+    await untilSays('./cli.sh -p 7001 cluster nodes', /noaddr/)
+    await untilSays('cat log/redis-7001.log', /WRONGPASS/)
+    await shell(`bash -c 'exec 3<>/dev/tcp/127.0.0.1/7000; echo "PSYNC ? -1" >&3; sleep 1'\n./stop.sh 7001\n./start.sh 7001\n./create-cluster.sh`)
+    await untilSays('./cli.sh get b', /^kept/)
+  })
+
+  it('promotes the last replica of a shard although another node has missed a failover there', { timeout: 240_000 }, async () => {
+    const { shell, untilSays } = await started('--masters', '2', '--replicas', '2')
+    const [[primary, successor, survivor], other] = (await shell('grep ^rejoin create-cluster.sh')).split('\n').flatMap((line) => (line.includes(':') ? [line.match(/700\d/g)!] : [])) as [string[], string[]]
+    await shell(`./stop.sh ${other.at(-1)}\n./cli.sh -p ${successor} cluster failover`)
+    await untilSays(`./cli.sh -p ${survivor} role`, new RegExp(`${successor}\nconnected`))
+    await shell(`./stop.sh\nrm -r data/${primary} data/${successor}\n./start.sh\n./create-cluster.sh`)
+    await untilSays('./cli.sh get b', /^kept/)
   })
 
   it('without persistence loads no old snapshot', async () => {
@@ -203,7 +239,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     expect(await shell('./cli.sh role')).toMatch(/^master/)
   })
 
-  it('with more replicas gives each shard its number when it is put over a running one', async () => {
+  it('with more replicas gives each shard its number when it is put over a running one', { timeout: 240_000 }, async () => {
     const { shell, exportTo } = await started()
     await exportTo('more', '--replicas', '2')
     await shell('cp -R more/. .\n./start.sh\n./create-cluster.sh')

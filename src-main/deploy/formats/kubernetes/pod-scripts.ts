@@ -108,7 +108,7 @@ may_start() (
 )
 if [ -n "$OWN_ID" ]; then
   until may_start; do
-    echo "Waiting until a replica has taken over, or each has answered that it has no keys. If none takes over, choose one yourself. ${CHOOSE_BY_HAND}."
+    echo "Waiting until a replica has taken over, or each has answered that it has no keys. If none takes over, choose one yourself. ${CHOOSE_BY_HAND}. If all pods of the shard say this, its keys are gone: in all but one, remove /data/nodes.conf, and delete those pods."
     sleep 2
   done
   exit 0
