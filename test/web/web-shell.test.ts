@@ -20,9 +20,11 @@ let openSessions = 0
 const echo: SessionOpener = {
   openSession(sink) {
     openSessions++
-    setTimeout(() => sink.emit('terminal.closed', { terminalId: 'hello', reason: '' }), 5)
     return {
-      handle: (call, arg) => Promise.resolve({ ok: true, value: { call, arg } }),
+      handle(call, arg) {
+        sink.emit('terminal.closed', { terminalId: 'hello', reason: '' })
+        return Promise.resolve({ ok: true, value: { call, arg } })
+      },
       changes: () => [],
       close: () => void openSessions--,
     }
