@@ -1,6 +1,5 @@
 import type { DeployFile } from '../deploy-data.ts'
-import { HELD_SYNC_SECONDS } from './recovery-scripts.ts'
-import { clusterScript } from './script.ts'
+import { clusterScript, HELD_SYNC_SECONDS } from './script.ts'
 import { useSyncUser } from './sync-user.ts'
 
 /** The official images' entrypoint loads the modules that come with Redis 8. */
@@ -56,7 +55,7 @@ esac
 /** For how long no slot must have moved before a failover. */
 const QUIET_SECONDS = 2
 /** The exit code of a failover that has happened, and has said what is wrong. */
-const SLOT_LEFT_OPEN = 3
+const NEEDS_OPERATOR = 3
 
 /** The primary is `$self`. */
 const FAIL_OVER = `# Offsets can be compared only under the same replication id.
@@ -67,13 +66,24 @@ has_all_writes() (
 )
 unpause() { ask "$self" client unpause >/dev/null; }
 
+# reaches_by_bus REPLICA: a request for a failover is the one message that the primary counts by itself.
+requests() { field "$self" cluster_stats_messages_mfstart_received cluster info; }
+has_more_requests() (now=$(requests); [ "\${now:-0}" -gt "\${1:-0}" ])
+reaches_by_bus() (before=$(requests); ask "$1" cluster failover >/dev/null; within 2 has_more_requests "$before")
+
 # A replica loses its election if another one runs at the same moment, or if its last one was less than 4 node timeouts ago.
-# It can do without votes once the primary takes no writes and all earlier ones have arrived.
+# It can do without votes once the primary takes no writes and all earlier ones have arrived, and if the primary will hear of it.
 take_over() {
-  [ "$(ask "$self" client pause 20000 write)" = OK ] || return 1
-  within 3 has_all_writes "$1" "$(field "$self" master_repl_offset info replication)" && keeps_slots "$1" || { unpause; return 1; }
+  reaches_by_bus "$1" || return 1
+  ! within 1 is_replica "$self" || return 0
+  [ "$(ask "$self" client pause 60000 write)" = OK ] || return 1
+  within 3 has_all_writes "$1" "$(field "$self" master_repl_offset info replication)" && keeps_slots "$1" || { unpause; is_replica "$self"; return; }
   ask "$1" cluster failover takeover >/dev/null
-  within 10 is_replica "$self"
+  ! within 10 is_replica "$self" || return 0
+  ! is_replica "$1" || { unpause; return 1; }
+  ask "$self" client pause 86400000 write >/dev/null
+  echo "$1 may have taken over, but $self has not heard of it. Its writes would be lost, so they are paused for a day. Repair the cluster bus between them, and run CLIENT UNPAUSE on $self once it is a replica." >&2
+  exit ${NEEDS_OPERATOR}
 }
 
 # A replica of Redis doesn't know which slots are being moved. As a primary it would not send clients on to the keys that have left.
@@ -90,7 +100,7 @@ check_no_slot_left() {
   for peer in $(ask "$1" cluster nodes | awk '$3 !~ /fail|noaddr/ && $4 == "-" { sub(/@.*/, "", $2); print $2 }'); do
     open_slots "$peer" | grep -q -e "-$old]" || continue
     echo "$1 has taken over from $self, but $peer has an open slot with the old primary, so keys may be out of reach. Run: slotscope trib fix" >&2
-    exit ${SLOT_LEFT_OPEN}
+    exit ${NEEDS_OPERATOR}
   done
 }
 
@@ -122,7 +132,7 @@ fail_back() {
 
 sh "$HERE/wait-ready.sh"
 for first in ${primaries.map((address) => `"${address}"`).join(' ')}; do
-  within 30 fail_back "$first" || { [ $? != ${SLOT_LEFT_OPEN} ] || exit 1; false; } || fail "$first has not become a primary again. One machine may have most of the primaries. No failover is done while a slot is being moved."
+  within 30 fail_back "$first" || { [ $? != ${NEEDS_OPERATOR} ] || exit 1; false; } || fail "$first has not become a primary again. One machine may have most of the primaries. No failover is done while a slot is being moved."
 done
 sh "$HERE/wait-ready.sh"
 `)
@@ -142,14 +152,8 @@ check_node "$self"
 ! is_down "$self" || exit 0
 
 is_staying() { ask "$1" config get cluster-replica-no-failover | grep -qx no; }
-# The next start must load a file that the node writes now. The configuration or the running settings may have been changed.
-saves_keys() {
-  case $(persistence server "$(field "$self" config_file info server)") in
-    aof) ask "$self" config get appendonly | grep -qx yes ;;
-    snapshots) ask "$self" config get save | grep -q '^[0-9]' ;;
-    *) false ;;
-  esac
-}
+# A primary never starts without an append-only file that it had. Nothing shows whether a snapshot is the last one.
+keeps_aof() { ask "$self" config get appendonly | grep -qx yes && [ "$(persistence server "$(field "$self" config_file info server)")" = aof ]; }
 has_written_aof() { has_no_rewrite "$(ask "$self" info persistence)" || is_down "$self"; }
 
 ${FAIL_OVER}
@@ -160,7 +164,7 @@ hand_over() {
   check_node "$self"
   [ -n "$(echo "$own" | awk '$9 ~ /^[0-9]/')" ] || return 0
   known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
-  [ -n "$known" ] || saves_keys || fail "$self has no replica and saves nothing that its next start would load, so it would lose its keys."
+  [ -n "$known" ] || keeps_aof || fail "$self has no replica, and no append-only file now or at its next start, so it could lose its keys."
   [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
   replica=$(echo "$known" | while read -r id node; do
     if [ "$(ask "$node" cluster myid)" = "$id" ] && is_ready "$node" && is_staying "$node"; then echo "$node"; break; fi
@@ -169,7 +173,7 @@ hand_over() {
 }
 
 why_open() { map=$(slot_map) || return 0; sleep 1; [ -z "$(open_slots "$self")" ] && [ "$(slot_map)" = "$map" ] || echo " A slot is being moved there. Let that end, or run: slotscope trib fix"; }
-must_hand_over() { within ${replicaSeconds} hand_over || { [ $? != ${SLOT_LEFT_OPEN} ] || exit 1; false; } || fail "No replica that is in sync has taken over from $self.$(why_open)"; }
+must_hand_over() { within ${replicaSeconds} hand_over || { [ $? != ${NEEDS_OPERATOR} ] || exit 1; false; } || fail "No replica that is in sync has taken over from $self.$(why_open)"; }
 
 ${first}must_hand_over
 # The setting tells a primary that stops at the same time not to choose this node. It is taken back if the script does not finish.

@@ -1,7 +1,7 @@
 import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import type { AddressOf } from '../placement.ts'
-import { clusterScript } from './script.ts'
+import { clusterScript, HELD_SYNC_SECONDS } from './script.ts'
 import { REFUSE_UNSAFE_SETTINGS } from './settings-reader.ts'
 import { ADMIT } from './sync-user.ts'
 
@@ -9,9 +9,6 @@ import { ADMIT } from './sync-user.ts'
  * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So until a node has its place in the cluster, it lacks
  * the user that replicas log in as, and delays full syncs. A node without keys also first lets a running replica take over.
  */
-
-/** The largest value of repl-diskless-sync-delay. Unlike an ACL rule, a delay needs no user in the configuration, which would rule out an aclfile. */
-export const HELD_SYNC_SECONDS = 2_147_483_647
 
 const LOG_AS_SERVER = `# Messages go where the server's do. Beside a daemon, this script must not keep the caller's pipe open.
 log=$(setting logfile "$@")
@@ -31,7 +28,9 @@ mark_failed_rewrite() {
 `
 
 export function allowSyncsScript(): DeployFile {
-  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.', `self=$(own_address "$@")
+  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.', `# It must outlive the terminal, as a daemon does.
+trap '' HUP
+self=$(own_address "$@")
 folder=$(setting dir "$@")
 user=$(setting masteruser "$@")
 aof_folder=$(setting appenddirname "$@")
@@ -112,9 +111,7 @@ if [ "$saves" = aof ] && { has_slots || { ! has_aof && [ -e "$snapshot" ] && ! g
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
 elif has_slots && has_aof; then
-  for file in "$aof_folder"/* "$folder/$aof"; do
-    has_keys && [ ! "$file" -nt "$snapshot" ] || needs "It is a primary, and would ignore its append-only file and start with older keys or none. Set 'appendonly' to yes again. To do without that file, restart the node while it is a replica, or move the file away to give its keys up."
-  done
+  needs "It is a primary, and would ignore its append-only file and start with older keys or none. Set 'appendonly' to yes again. To do without that file, restart the node while it is a replica, or move the file away to give its keys up."
 elif has_stale_aof "$aof_folder"; then
   # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
   for unsaved in "$aof_folder/failed-rewrite" "$aof_folder"/temp-*.incr; do

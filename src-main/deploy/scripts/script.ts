@@ -4,6 +4,9 @@ import { SETTINGS_FUNCTIONS } from './settings-reader.ts'
 
 /* Scripts are POSIX sh, and use only the tools that both Debian's slim image and BusyBox have. */
 
+/** The largest value of repl-diskless-sync-delay. Unlike an ACL rule, a delay needs no user in the configuration, which would rule out an aclfile. */
+export const HELD_SYNC_SECONDS = 2_147_483_647
+
 export function script(path: string, purpose: string, body: string): DeployFile {
   return { path, text: `#!/bin/sh\n${purpose.replaceAll(/^/gm, '# ')}\nset -eu\n${body}`, isExecutable: true }
 }
@@ -76,8 +79,9 @@ is_in_sync() (
 has_no_rewrite() { has "$1" aof_rewrite_in_progress:0 && has "$1" aof_rewrite_scheduled:0; }
 # has_failed_rewrite INFO: only the rewrite that follows a sync is scheduled again when it fails. Until it succeeds, no write is saved.
 has_failed_rewrite() { has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1; }
+holds_syncs() { ask "$1" config get repl-diskless-sync-delay | grep -qx ${HELD_SYNC_SECONDS}; }
 # After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
-is_ready() (is_in_sync "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || { has_no_rewrite "$state" && has "$state" aof_last_bgrewrite_status:ok; }; })
+is_ready() (is_in_sync "$1" && ! holds_syncs "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || { has_no_rewrite "$state" && has "$state" aof_last_bgrewrite_status:ok; }; })
 
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }

@@ -52,8 +52,9 @@ unread=$(setting include "$@")
   needs "It needs 'repl-diskless-sync yes' and no 'repl-diskless-sync-max-replicas'. Otherwise a replica would copy it even after it has lost its files."
 acl=$(setting aclfile "$@")
 case $acl in '' | /*) ;; *) acl=$folder/$acl ;; esac
-[ -z "$REDIS_PASSWORD" ] || [ -z "$acl" ] || awk '$1 == "user" && $2 == "default" && tolower($0) !~ /[ \t]nopass/ { found = 1 } END { exit !found }' "$acl" ||
+users() { { settings "$@"; [ -z "$acl" ] || cat "$acl"; } | tr -d "\"'" | tr '\t\r' '  '; }
+[ -z "$REDIS_PASSWORD" ] || [ -z "$acl" ] || users "$@" | grep -Eq '^ *user +default ' ||
   needs "Its aclfile replaces the password, so $acl needs a line that gives the user default the cluster's password."
-[ -z "$REDIS_PASSWORD" ] || ! settings "$@" | grep -Eiq '^user (default|sync-[^ ]*)[[:space:]](.*[[:space:]])?nopass' ||
-  needs "A 'user' line with nopass in its configuration, as CONFIG REWRITE leaves one, would let clients in without the password. Remove that line."
+[ -z "$REDIS_PASSWORD" ] || ! users "$@" | grep -Eiq '^ *user +(default|sync-[^ ]*) (.* )?nopass' ||
+  needs "A 'user' line with nopass in its configuration or aclfile, as CONFIG REWRITE and ACL SAVE leave one, would let clients in without the password. Correct or remove that line."
 `

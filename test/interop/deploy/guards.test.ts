@@ -54,9 +54,9 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   })
 
   it('loads no append-only file that a node has run without', async () => {
-    const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
-    await shell('./cli.sh save\n./stop.sh\nsed -i "s/^appendonly yes/appendonly no/" conf/*\n./start.sh\n./wait-ready.sh\n./cli.sh set b later\n./stop.sh\ngrep -rq kept data/7000/unloaded-*.aof')
-    expect(await lab.shell('sed -i "s/^appendonly no/appendonly yes/" conf/*\n./start.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('set that to yes with CONFIG SET') as string })
+    const { lab, shell } = await started(...ONE_SHARD)
+    await shell('./cli.sh wait 1 5000\n./stop.sh 7001\nsed -i "s/^appendonly yes/appendonly no/" conf/*1.conf\n./start.sh\n./wait-ready.sh\n./cli.sh -p 7001 cluster failover takeover\n./stop.sh\ngrep -rq kept data/7001/unloaded-*.aof')
+    expect(await lab.shell('sed -i "s/^appendonly no/appendonly yes/" conf/*\n./start.sh 7001')).toMatchObject({ code: 1, stderr: expect.stringContaining('set that to yes with CONFIG SET') as string })
   })
 
   it('promotes no replica that had only a snapshot, and keeps that snapshot', async () => {
@@ -130,7 +130,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('starts no node with a setting that would defeat a guard or the password', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell('./stop.sh\ncp conf/redis-7000.conf plain.conf\necho "user app on >pw" > data/7000/users.acl')
-    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'user default on nopass +@all': 'nopass' }
+    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'user "default" on nopass +@all': 'nopass' }
     for (const [line, cause] of Object.entries(edits)) {
       const start = await lab.shell(`{ cat plain.conf; echo '${line}'; } > conf/redis-7000.conf\nREDIS_PASSWORD=pw ./start.sh`)
       expect(start, line).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) as string })
@@ -141,7 +141,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('neither stops nor starts a primary whose next start would ignore its keys', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell(`cp conf/redis-7000.conf plain.conf\n./cli.sh save\nsleep 0.1\n./cli.sh set b later\nprintf "appendonly no\\nsave ''\\n" >> conf/redis-7000.conf`)
-    expect(await lab.shell('./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('would lose its keys') as string })
+    expect(await lab.shell('./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('could lose its keys') as string })
     await shell('kill -9 "$(cat data/7000/redis.pid)"\nsleep 0.3')
     for (const more of ['', 'save 3600 1']) expect((await lab.shell(`echo ${more} >> conf/redis-7000.conf\n./start.sh`)).stderr).toContain('would ignore its append-only file')
     expect(await shell('cp plain.conf conf/redis-7000.conf\n./start.sh\n./wait-ready.sh\n./cli.sh get b')).toMatch(/later\n$/)
@@ -170,7 +170,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
 
   it('stops no lone primary whose append-only file was switched off at run time', async () => {
     const { lab } = await started(...ONE_SHARD, '--replicas', '0')
-    expect(await lab.shell('./cli.sh config set appendonly no\n./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('would lose its keys') as string })
+    expect(await lab.shell('./cli.sh config set appendonly no\n./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('could lose its keys') as string })
   })
 
   it('keeps a login for replicas that the operator has set', async () => {
@@ -195,6 +195,23 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await untilSays(`./cli.sh -p ${survivor} role`, new RegExp(`${successor}\nconnected`))
     await shell(`./stop.sh\nrm -r data/${primary} data/${successor}\n./start.sh\n./create-cluster.sh`)
     await untilSays('./cli.sh get b', /^kept/)
+  })
+
+  it('lets replicas sync after the terminal that started it has closed', async () => {
+    const { shell } = await started(...ONE_SHARD)
+    await shell('./stop.sh\nrm -r data\nsetsid -w sh -c "./start.sh; kill -HUP 0" || :\nWAIT_SECONDS=30 ./create-cluster.sh')
+  })
+
+  it('takes over after a lost election, but not while the cluster bus is cut', { timeout: 240_000 }, async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD)
+    for (const port of [7001, 7000]) {
+      await shell(`./wait-ready.sh\n./cli.sh -p ${port} cluster failover`)
+      await untilSays(`./cli.sh -p ${port} role`, /^master[^]*127.0.0.1/)
+    }
+    await shell('./wait-ready.sh\n./pre-stop.sh 127.0.0.1:7000\ngrep -q "Taking over the master" log/redis-7001.log\n./cli.sh -p 7000 config set cluster-replica-no-failover no\n./wait-ready.sh')
+    await shell('ip rule add pref 9 lookup local\nfor end in sport dport; do ip rule add pref 5 $end 17000-17001 blackhole; done\nip rule del pref 0')
+    expect((await lab.shell('./pre-stop.sh 127.0.0.1:7001')).code).toBe(1)
+    expect(await shell('./cli.sh -p 7000 role')).toMatch(/^slave/)
   })
 
   it('without persistence loads no old snapshot', async () => {
