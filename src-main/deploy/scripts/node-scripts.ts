@@ -23,11 +23,8 @@ ${first}[ -n "$REDIS_PASSWORD" ] || [ -z "$own_auth" ] || exec "$@"
 masterauth none
 END
 
-# Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines, unless it has a login of its own.
+# Written as \xHH, any byte is safe in a configuration line. Every primary may become a replica, so each node gets both lines.
 escaped=$(printf %s "$REDIS_PASSWORD" | od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')
-[ -z "$own_user" ] || [ -z "$own_auth" ] || exec "$@" --include /dev/fd/3 3<<END
-requirepass "$escaped"
-END
 exec "$@" --include /dev/fd/3 3<<END
 requirepass "$escaped"
 masterauth "$escaped"

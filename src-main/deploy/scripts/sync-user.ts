@@ -20,8 +20,7 @@ export function identityOf({ layout, hosts }: Deployment): string {
 /** Adds the login to the server's command line. A user that the operator has set stays. */
 export function useSyncUser(identity: string): string {
   return `# Only nodes of this cluster have this user, so another server at the primary's address refuses the sync.
-own_user=$(setting masteruser "$@")
-case $own_user in '' | ${PREFIX}*) own_user=''; set -- "$@" --masteruser "${PREFIX}${identity}" ;; esac
+case $(setting masteruser "$@") in '' | ${PREFIX}*) set -- "$@" --masteruser "${PREFIX}${identity}" ;; esac
 own_auth=$(setting masterauth "$@")
 `
 }

@@ -130,7 +130,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('starts no node with a setting that would defeat a guard or the password', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell('./stop.sh\ncp conf/redis-7000.conf plain.conf\necho "user app on >pw" > data/7000/users.acl')
-    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'user "default" on nopass +@all': 'nopass' }
+    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'masteruser own\nmasterauth other': 'its masterauth', 'user "default" on nopass +@all': 'nopass' }
     for (const [line, cause] of Object.entries(edits)) {
       const start = await lab.shell(`{ cat plain.conf; echo '${line}'; } > conf/redis-7000.conf\nREDIS_PASSWORD=pw ./start.sh`)
       expect(start, line).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) as string })
@@ -171,11 +171,6 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('stops no lone primary whose append-only file was switched off at run time', async () => {
     const { lab } = await started(...ONE_SHARD, '--replicas', '0')
     expect(await lab.shell('./cli.sh config set appendonly no\n./restart.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('could lose its keys') as string })
-  })
-
-  it('keeps a login for replicas that the operator has set', async () => {
-    const { shell } = await started(...ONE_SHARD, '--replicas', '0')
-    expect(await shell('./stop.sh\nprintf "masteruser own\\nmasterauth other\\n" >> conf/redis-7000.conf\nexport REDIS_PASSWORD=pw\n./start.sh\n./cli.sh config get masterauth')).toMatch(/\nother\n$/)
   })
 
   it('sends a waiting replica no empty copy when a tool asks for one, and promotes it after its own restart', async () => {
