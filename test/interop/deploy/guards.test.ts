@@ -21,7 +21,7 @@ async function started(...args: string[]) {
   return { lab, shell, exportTo, untilSays }
 }
 
-describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an export', () => {
+describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an export', { timeout: 240_000 }, () => {
   it('copies no node of another export at the address of its primary', async () => {
     const { shell, exportTo, untilSays } = await started(...ONE_SHARD)
     await untilSays('./cli.sh -p 7001 dbsize', /^1/)
@@ -183,7 +183,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await untilSays('./cli.sh get b', /^kept/)
   })
 
-  it('promotes the last replica of a shard although another node has missed a failover there', { timeout: 240_000 }, async () => {
+  it('promotes the last replica of a shard although another node has missed a failover there', async () => {
     const { shell, untilSays } = await started('--masters', '2', '--replicas', '2')
     const [[primary, successor, survivor], other] = (await shell('grep ^rejoin create-cluster.sh')).split('\n').flatMap((line) => (line.includes(':') ? [line.match(/700\d/g)!] : [])) as [string[], string[]]
     await shell(`./stop.sh ${other.at(-1)}\n./cli.sh -p ${successor} cluster failover`)
@@ -197,7 +197,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await shell('./stop.sh\nrm -r data\nsetsid -w sh -c "./start.sh; kill -HUP 0" || :\nWAIT_SECONDS=30 ./create-cluster.sh')
   })
 
-  it('takes over after a lost election, but not while the cluster bus is cut', { timeout: 240_000 }, async () => {
+  it('takes over after a lost election, but not while the cluster bus is cut', async () => {
     const { lab, shell, untilSays } = await started(...ONE_SHARD)
     for (const port of [7001, 7000]) {
       await shell(`./wait-ready.sh\n./cli.sh -p ${port} cluster failover`)
@@ -251,7 +251,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     expect(await shell('./cli.sh role')).toMatch(/^master/)
   })
 
-  it('with more replicas gives each shard its number when it is put over a running one', { timeout: 240_000 }, async () => {
+  it('with more replicas gives each shard its number when it is put over a running one', async () => {
     const { shell, exportTo } = await started()
     await exportTo('more', '--replicas', '2')
     await shell('cp -R more/. .\n./start.sh\n./create-cluster.sh')
