@@ -111,7 +111,7 @@ if [ "$saves" = aof ] && { has_slots || { ! has_aof && [ -e "$snapshot" ] && ! g
   has_aof || refuse 'no append-only file. It would start as an empty primary'
   ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
 elif has_slots && has_aof; then
-  needs "It is a primary, and would ignore its append-only file and start with older keys or none. Set 'appendonly' to yes again. To do without that file, restart the node while it is a replica, or move the file away to give its keys up."
+  needs "It is a primary, and would ignore its append-only file. Only you know which file has its newest keys, so save a copy of that folder first. If 'appendonly' was switched off with CONFIG SET before it stopped, that file is old: move it away, and keep a 'save' interval so that the snapshot is loaded. Otherwise set 'appendonly' to yes again, and switch it off with a rolling restart."
 elif has_stale_aof "$aof_folder"; then
   # The server would overwrite this file, which may be the last copy of its writes. Its new name keeps the node out of failovers.
   for unsaved in "$aof_folder/failed-rewrite" "$aof_folder"/temp-*.incr; do

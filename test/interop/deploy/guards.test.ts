@@ -145,6 +145,9 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await shell('kill -9 "$(cat data/7000/redis.pid)"\nsleep 0.3')
     for (const more of ['', 'save 3600 1']) expect((await lab.shell(`echo ${more} >> conf/redis-7000.conf\n./start.sh`)).stderr).toContain('would ignore its append-only file')
     expect(await shell('cp plain.conf conf/redis-7000.conf\n./start.sh\n./wait-ready.sh\n./cli.sh get b')).toMatch(/later\n$/)
+    const switchedOff = await lab.shell('./cli.sh config set appendonly no\n./cli.sh set b last\necho appendonly no >> conf/redis-7000.conf\n./stop.sh\n./start.sh')
+    expect(switchedOff.stderr).toContain('that file is old: move it away')
+    expect(await shell('mv data/7000/appendonlydir old\n./start.sh\n./wait-ready.sh\n./cli.sh get b')).toMatch(/last\n$/)
   })
 
   it.skipIf(isKindMissing('redis-6.2', WHAT))('starts no server that is too old for its append-only file', async () => {

@@ -91,6 +91,7 @@ node_of() (
 function beforeStartScript(): DeployFile {
   return clusterScript('before-start.sh', BEFORE_START_PURPOSE, `. "$HERE/pods.sh"
 STATE=/data/nodes.conf
+[ "$(setting dir "$@")" = /data ] || fail "The scripts need 'dir /data'."
 
 ${EXIT_WITH_KEYS}
 ${PROMOTE_NEWEST}
