@@ -101,7 +101,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isMissing('openssl', WHAT) || [...KINDS
     expect(await lab.shell('./start.sh 7000', env), 'a renamed one does not count').toMatchObject({ code: 1, stderr: expect.stringMatching(/^The node in data\/7000 has no append-only file/) as string })
 
     await shell('rm data/7000/nodes.conf\n./start.sh 7000\nkill -CONT "$(cat data/7003/redis.pid)"')
-    await until('the replica has asked the empty node for a copy', async () => /asks for sync/.test(await shell('tail -n 12 log/redis-7000.log')))
+    await until('the empty node has refused the replica', async () => /reason\nauth/.test(await shell('./cli.sh -p 7000 acl log')))
     await lab.follow('Start', env)
     expect([await application.countKeys(), await shell('./cli.sh -p 7000 role')]).toEqual([1000, expect.stringMatching(/^slave\n127.0.0.1\n7003\n/)])
     await until('the node sends copies again', async () => (await shell('./cli.sh -p 7000 config get repl-diskless-sync-delay')).endsWith('\n0\n'))
