@@ -188,7 +188,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
 
   it('promotes the last replica of a shard although another node has missed a failover there', async () => {
     const { shell, untilSays } = await started('--masters', '2', '--replicas', '2')
-    const [[primary, successor, survivor], other] = (await shell('grep ^rejoin create-cluster.sh')).split('\n').flatMap((line) => (line.includes(':') ? [line.match(/700\d/g)!] : [])) as [string[], string[]]
+    const [[primary, successor, survivor], other] = (await shell('grep ^rejoin create-cluster.sh')).split('\n').flatMap((line) => (line.includes(':') ? [[...line.match(/700\d/g)!]] : [])) as [string[], string[]]
     await shell(`./stop.sh ${other.at(-1)}\n./cli.sh -p ${successor} cluster failover`)
     await untilSays(`./cli.sh -p ${survivor} role`, new RegExp(`${successor}\nconnected`))
     await shell(`./stop.sh\nrm -r data/${primary} data/${successor}\n./start.sh\n./create-cluster.sh`)
