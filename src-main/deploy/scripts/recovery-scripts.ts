@@ -101,7 +101,6 @@ snapshot=$folder/\${snapshot:-dump.rdb}
 # free_name PREFIX ENDING: a name in the node's folder that no file has, with or without .hold.
 free_name() (name=$folder/$1-$(date +%s).$2; while is_there "$name" "$name.hold"; do name=$name.1; done; echo "$name")
 refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
-has_keys() { case $saves in aof) has_aof ;; snapshots) [ -e "$snapshot" ] ;; *) false ;; esac; }
 has_slots() { [ -s "$STATE" ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; }
 [ -s "$STATE" ] || [ "$saves" = none ] || ! { has_aof || [ -e "$snapshot" ]; } ||
   refuse 'keys but no nodes.conf. It would overwrite them, or claim their slots with keys that may be old'
@@ -138,7 +137,7 @@ export const EXIT_WITH_KEYS = `${REFUSE_WITHOUT_KEYS}if [ "$saves" != aof ] && h
   echo "The node in $folder starts without its append-only file, which is now $aside."
 fi
 # A server loads a snapshot even if it makes none.
-if [ "$saves" = aof ] || has_keys; then
+if [ "$saves" = aof ] || { [ "$saves" = snapshots ] && [ -e "$snapshot" ]; }; then
   [ ! -s "$STATE" ] || exit 0
 elif [ -e "$snapshot" ]; then
   aside=$(free_name unloaded rdb)
