@@ -136,6 +136,8 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
       expect(start, line).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) as string })
     }
     await shell('{ cat plain.conf; echo aclfile users.acl; } > conf/redis-7000.conf\necho "user default on >pw ~* +@all" >> data/7000/users.acl\nREDIS_PASSWORD=pw ./start.sh')
+    const emptied = await lab.shell(`export REDIS_PASSWORD=pw\n./wait-ready.sh\n./cli.sh acl save\n./stop.sh\nrm -r data/7000/appendonlydir data/7000/nodes.conf data/7000/dump.rdb\n./start.sh`)
+    expect(emptied).toMatchObject({ code: 1, stderr: expect.stringContaining("saved 'user sync-' line") as string })
   })
 
   it('neither stops nor starts a primary whose next start would ignore its keys', async () => {
