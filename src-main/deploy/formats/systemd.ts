@@ -45,6 +45,12 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
 function checkInstallScript({ layout: { name } }: Deployment, own: readonly PlannedNode[]): DeployFile {
   return script('check-install.sh', `Fails if another cluster is installed as ${name}. This export would replace its password, scripts and target.`, `cd "$(dirname "$0")"
 TARGET=/etc/systemd/system/${name}.target
+# No export has installed its scripts here, so whatever has its names belongs to something else.
+if [ ! -e /etc/${name}/start-node.sh ] && ! grep -qsx 'Description=The cluster ${name}' "$TARGET"; then
+  for file in /etc/${name}/* "$TARGET" /etc/systemd/system/${name}-create.service /etc/systemd/system/${name}@.service /lib/systemd/system/${name}@.service; do
+    [ ! -e "$file" ] || cmp -s "$file" "conf/\${file##*/}" || { echo "$file is not from an export. Export with another --name." >&2; exit 1; }
+  done
+fi
 [ -e "$TARGET" ] || exit 0
 refuse() {
   echo "A cluster ${name} with $1 is installed already. For a second cluster, export with another --name and --first-port. To change this one, stop all its nodes and remove $TARGET; its keys stay." >&2

@@ -105,6 +105,9 @@ check_size() {
 rejoin() {
   size=$1 first=$2; shift 2
   for mate in "$@"; do ! serves_slots "$mate" || follow "$first" "$mate" "$size"; done
+  # That may be a node that this export plans for another shard, or not at all.
+  [ "$(size_of "$(id_of "$first")")" = 1 ] || return 0
+  for mate in "$@"; do ! is_replica "$mate" || follow "$first" "$mate" "$size"; done
 }
 `
 

@@ -167,6 +167,20 @@ newest_of() (
   done
   [ -n "$best" ] && echo "$best"
 )
+
+# other_replicas PRIMARY_ID NODE...: the addresses of its replicas beyond these nodes, such as one that was added by hand.
+# A node that was down may not know of them, so its peers are asked too.
+other_replicas() (
+  primary=$1; shift
+  known=$(for node in "$@"; do id_of "$node" || :; done)
+  peers=$(for node in "$@"; do ask "$node" cluster nodes; done | awk '$2 ~ /@/ && $3 !~ /fail|noaddr|handshake/ { sub(/@.*/, "", $2); print $2 }')
+  for node in $(printf '%s\\n' "$@" $peers | sort -u); do ask "$node" cluster nodes; done |
+    awk -v primary="$primary" '$4 == primary && $3 !~ /noaddr/ { sub(/@.*/, "", $2); print $1, $2 }' | sort -u | while read -r id node; do
+    ! has "$known" "$id" || continue
+    # Only an answer rules it out: another node has its address, or it follows another primary.
+    own_line "$node" | awk -v id="$id" -v primary="$primary" '$1 != id || ($4 != primary && $4 != "-") { is_out = 1 } END { exit !is_out }' || echo "$node"
+  done
+)
 `
 
 /** For a node that has not started yet. Where this does nothing, the cluster's own election or `replace_lost_primary` decides. */
@@ -175,8 +189,7 @@ export const PROMOTE_NEWEST = `${NEWEST_OF}
 promote_newest() (
   set -- $(for node in "$@"; do [ "$(primary_of "$node")" = - ] && ! serves_slots "$node" || echo "$node"; done)
   best=$(newest_of "$@" 2>/dev/null) || exit 1
-  # A replica may have moved here from another shard.
-  listed=$(ask "$best" cluster nodes | grep -v noaddr | grep -c "slave[^ ]* $(primary_of "$best") ") && [ "$listed" -le $# ] || exit 1
+  [ -z "$(other_replicas "$(primary_of "$best")" "$@")" ] || exit 1
   ask "$best" cluster failover force >/dev/null
   within 6 serves_slots "$best"
 )
@@ -233,8 +246,10 @@ replace_lost_primary() (
     if lost_line=$(ask "$node" cluster nodes | grep -E "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]") && ! is_replaced "$lost_line"; then lost=$primary; break; fi
   done
   [ -n "$lost" ] || exit 0
-  orphans=$(for node in "$@"; do primary=$(primary_of "$node"); [ "\${primary:-$lost}" != "$lost" ] || echo "$node"; done)
-  best=$(newest_of $orphans) || fail "The primary $lost has lost its files, and no replica takes over by itself. ${CHOOSE_BY_HAND}."
+  others=$(other_replicas "$lost" $NODES)
+  orphans=$(for node in $NODES; do primary=$(primary_of "$node"); [ "\${primary:-$lost}" != "$lost" ] || echo "$node"; done)
+  NODES="$NODES $others"
+  best=$(newest_of $orphans $others) || fail "The primary $lost has lost its files, and no replica takes over by itself. ${CHOOSE_BY_HAND}."
   echo "The primary $lost has lost its files. $best takes over."
   # Too few primaries may be left to vote. A takeover asks nobody, so it would also depose a replica that has won meanwhile.
   for mode in force takeover; do

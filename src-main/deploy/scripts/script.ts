@@ -23,7 +23,10 @@ export function commonScript({ server, needsPassword, tls }: Deployment, secrets
 SECRETS="${secrets}"
 
 # The password goes through the environment, because everybody can read a program's arguments.
-[ ! -e "$SECRETS/password" ] || REDIS_PASSWORD=$(tr -d '\r' < "$SECRETS/password")
+if [ -e "$SECRETS/password" ]; then
+  REDIS_PASSWORD=$(tr -d '\r' < "$SECRETS/password")
+  [ -n "$REDIS_PASSWORD" ] || { echo "$SECRETS/password is empty. Put the password into it, or remove it." >&2; exit 1; }
+fi
 ${needsPassword ? ': "${REDIS_PASSWORD:?There is no password. README.md says how to make one.}"' : ': "${REDIS_PASSWORD:=}"'}
 unset REDISCLI_AUTH VALKEYCLI_AUTH
 [ -z "$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"

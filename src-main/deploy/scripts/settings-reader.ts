@@ -58,8 +58,8 @@ case $acl in '' | /*) ;; *) acl=$folder/$acl ;; esac
 users() { { settings "$@"; [ -z "$acl" ] || cat "$acl"; } | tr -d "\"'" | tr '\t\r' '  '; }
 [ -z "$REDIS_PASSWORD" ] || [ -z "$acl" ] || users "$@" | grep -Eq '^ *user +default ' ||
   needs "Its aclfile replaces the password, so $acl needs a line that gives the user default the cluster's password."
-[ -z "$REDIS_PASSWORD" ] || ! users "$@" | grep -Eiq '^ *user +(default|sync-[^ ]*) (.* )?nopass' ||
-  needs "A 'user' line with nopass in its configuration or aclfile, as CONFIG REWRITE and ACL SAVE leave one, would let clients in without the password. Correct or remove that line."
+[ -z "$REDIS_PASSWORD" ] || ! users "$@" | grep -Eiq '^ *user +(default|sync-[^ ]*) (.* )?(nopass|> |>$)' ||
+  needs "A 'user' line with nopass or an empty password in its configuration or aclfile, as CONFIG REWRITE and ACL SAVE leave one, would let clients in without the password. Correct or remove that line."
 [ -s "$folder/nodes.conf" ] || ! users "$@" | grep -Eiq '^ *user +sync-' ||
   needs "It has no nodes.conf, and a saved 'user sync-' line in its configuration or aclfile would let replicas copy it while it is empty. Remove that line: the scripts make the user."
 `

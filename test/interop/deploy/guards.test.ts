@@ -130,12 +130,14 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
   it('starts no node with a setting that would defeat a guard or the password', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell('./stop.sh\ncp conf/redis-7000.conf plain.conf\necho "user app on >pw" > data/7000/users.acl')
-    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'masteruser own\nmasterauth other': 'its masterauth', 'user "default" on nopass +@all': 'nopass' }
+    const edits = { 'repl-diskless-sync no': 'repl-diskless-sync yes', 'repl-diskless-sync-max-replicas 1': 'max-replicas', 'include *.conf': 'wildcard', 'cluster-config-file n.conf': 'file nodes.conf', 'aclfile users.acl': 'user default', 'masteruser own\nmasterauth other': 'its masterauth', 'user "default" on nopass +@all': 'nopass', 'user default on > +@all': 'empty password' }
     for (const [line, cause] of Object.entries(edits)) {
       const start = await lab.shell(`{ cat plain.conf; echo '${line}'; } > conf/redis-7000.conf\nREDIS_PASSWORD=pw ./start.sh`)
       expect(start, line).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) as string })
     }
-    await shell('{ cat plain.conf; echo aclfile users.acl; } > conf/redis-7000.conf\necho "user default on >pw ~* +@all" >> data/7000/users.acl\nREDIS_PASSWORD=pw ./start.sh')
+    const emptyFile = await lab.shell('cp plain.conf conf/redis-7000.conf\nmkdir secrets\n: > secrets/password\nREDIS_PASSWORD=pw ./start.sh')
+    expect(emptyFile).toMatchObject({ code: 1, stderr: expect.stringContaining('password is empty') as string })
+    await shell('rm -r secrets\n{ cat plain.conf; echo aclfile users.acl; } > conf/redis-7000.conf\necho "user default on >pw ~* +@all" >> data/7000/users.acl\nREDIS_PASSWORD=pw ./start.sh')
     const emptied = await lab.shell(`export REDIS_PASSWORD=pw\n./wait-ready.sh\n./cli.sh acl save\n./stop.sh\nrm -r data/7000/appendonlydir data/7000/nodes.conf data/7000/dump.rdb\n./start.sh`)
     expect(emptied).toMatchObject({ code: 1, stderr: expect.stringContaining("saved 'user sync-' line") as string })
   })
@@ -195,6 +197,21 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('an e
     await untilSays(`./cli.sh -p ${survivor} role`, new RegExp(`${successor}\nconnected`))
     await shell(`./stop.sh\nrm -r data/${primary} data/${successor}\n./start.sh\n./create-cluster.sh`)
     await untilSays('./cli.sh get b', /^kept/)
+  })
+
+  it('promotes no stale replica over one that was added by hand while it was down, and rejoins behind that one', async () => {
+    const { lab, shell, untilSays } = await started('--masters', '2')
+    await shell('./cli.sh wait 1 5000\n./stop.sh 7002\nsed s/7002/7004/ conf/redis-7002.conf > conf/redis-7004.conf\n./start.sh 7004\n./cli.sh -p 7004 cluster meet 127.0.0.1 7000')
+    await untilSays('./cli.sh -p 7004 cluster replicate "$(./cli.sh cluster myid)" || :', /^OK/)
+    await shell('./cli.sh set {b}later write')
+    await untilSays('./cli.sh -p 7004 dbsize', /^2/)
+    await untilSays('./cli.sh -p 7001 cluster nodes', /:7004@\S+ slave/)
+    await shell('kill -9 "$(cat data/7000/redis.pid)"\nrm -r data/7000')
+    expect(await lab.shell('./start.sh\n./create-cluster.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('no replica takes over by itself') as string })
+    await shell('./cli.sh -p 7004 cluster failover takeover')
+    await untilSays('./cli.sh -p 7002 role', /7004/)
+    await lab.shell('./create-cluster.sh')
+    await untilSays('./cli.sh role; ./cli.sh dbsize', /7004\nconnected\n\d+\n2\n/)
   })
 
   it('lets replicas sync after the terminal that started it has closed', async () => {

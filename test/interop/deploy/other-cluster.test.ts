@@ -64,6 +64,9 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('a se
       return machine!.shell(`cd ${folder}\nset +e\n${makeSecrets}${install}`)
     }
     const installed = async (): Promise<string> => expectSuccess(await machine!.shell('cat /etc/redis-cluster/*.* /etc/redis-cluster/secrets/* /etc/systemd/system/*'))
+    expectSuccess(await machine!.shell('mkdir -p /etc/redis-cluster\necho requirepass old > /etc/redis-cluster/redis-7000.conf'))
+    expect(await start('shop')).toMatchObject({ code: 1, stderr: expect.stringContaining('redis-7000.conf is not from an export') as string })
+    expectSuccess(await machine!.shell('grep -qx "requirepass old" /etc/redis-cluster/redis-7000.conf\nrm /etc/redis-cluster/redis-7000.conf'))
     expectSuccess(await start('shop'))
     const before = await installed()
     expect(await start('cache')).toMatchObject({ code: 1, stderr: expect.stringMatching(/with a node at port 7000 is installed already.*--name and --first-port/) as string })
