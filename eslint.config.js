@@ -63,7 +63,7 @@ export default ts.config(
   },
   { files: ['src-main/**/*.ts', 'bin/*.js', '*.config.ts', '*.config.js', '*.cjs', 'test/**/*.{ts,js}'], languageOptions: { globals: globals.node } },
   // What other programs load by its default export.
-  { files: ['**/*.config.ts', '*.config.js', '*.cjs', 'test/suite/unhandled-errors.ts'], rules: { 'no-restricted-syntax': 'off' } },
+  { files: ['**/*.config.ts', '*.config.js', '*.cjs', 'test/tools/suite/unhandled-errors.ts'], rules: { 'no-restricted-syntax': 'off' } },
   { files: ['src-main/**/*.ts'], rules: { 'no-restricted-syntax': ['error', ...everywhere] } },
   { files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js'], rules: { 'max-lines-per-function': ['error', { max: 60, IIFEs: true }] } },
   { files: ['src-main/engine/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },

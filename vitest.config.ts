@@ -1,18 +1,18 @@
 import { defineConfig } from 'vitest/config'
-import { longestFirst } from './test/suite/longest-first.ts'
-import { pureTests } from './test/suite/pure-tests.ts'
+import { longestFirst } from './test/tools/suite/longest-first.ts'
 
-const pure = pureTests()
-const shared = { testTimeout: 30_000, hookTimeout: 60_000, fsModuleCache: true }
+const withServers = { testTimeout: 120_000, hookTimeout: 120_000, fsModuleCache: true, globalSetup: ['test/tools/suite/build-first.ts'] }
 
 export default defineConfig({
   test: {
-    maxWorkers: 2,
-    sequence: { sequencer: longestFirst('deployment', 'sandbox/sentinel', 'kept-after-crash', 'sandbox/replication', 'scripting/hostile', 'sandbox/sandbox', 'left-servers', 'ending', 'opening') },
+    // A file with servers waits for them much of the time, so two cores carry more than two files.
+    maxWorkers: 5,
+    sequence: { sequencer: longestFirst() },
     projects: [
       // They need no server, process or thread beside this one, and can share their workers.
-      { test: { ...shared, name: 'pure', include: pure, isolate: false } },
-      { test: { ...shared, name: 'servers', include: ['test/**/*.test.ts'], exclude: ['test/e2e/**', 'test/interop/**', 'test/bench/**', ...pure] } },
+      { test: { name: 'unit', include: ['test/unit/**/*.test.ts'], testTimeout: 30_000, hookTimeout: 60_000, fsModuleCache: true, isolate: false } },
+      { test: { ...withServers, name: 'integration', include: ['test/integration/**/*.test.ts'] } },
+      { test: { ...withServers, name: 'e2e', include: ['test/e2e/**/*.test.ts'] } },
     ],
   },
 })

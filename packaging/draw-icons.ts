@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { launchChromium } from '../test/support/browser.ts'
+import { launchChromium } from '../test/tools/support/browser.ts'
 import { appleIcon, type SizedPicture, windowsIcon } from './icon-files.ts'
 
 /*

@@ -3,7 +3,7 @@ import { FAULT_KINDS } from '../simulator/faults/fault.ts'
 import type { LargeCluster } from '../simulator/large.ts'
 import { type Schedule, WEATHERS } from '../simulator/schedule.ts'
 
-/** What the simulator can play: a schedule of faults as in test/sim/scenarios, or a large cluster that loses primaries. */
+/** What the simulator can play: a schedule of faults as in test/tools/sim/scenarios, or a large cluster that loses primaries. */
 export type Scenario = { readonly about: string; readonly family: string; readonly schedule: Schedule } | { readonly about: string; readonly large: LargeCluster }
 
 /** The message says what is wrong with the scenario. */

@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { BridgePage } from '../services/bridge-page.ts'
-import { CHROMIUM, screenshot, terminalText } from '../support/browser.ts'
-import { HOSTILE_CORPUS } from '../support/hostile-corpus.ts'
-import { HostileServer } from '../support/hostile-server.ts'
-import { isMissing } from '../support/program.ts'
-import { until } from '../support/until.ts'
+import { BridgePage } from '../integration/services/bridge-page.ts'
+import { CHROMIUM, screenshot, terminalText } from '../tools/support/browser.ts'
+import { HOSTILE_CORPUS } from '../tools/support/hostile-corpus.ts'
+import { HostileServer } from '../tools/support/hostile-server.ts'
+import { isMissing } from '../tools/support/program.ts'
+import { until } from '../tools/support/until.ts'
 import { showDock, type as typeCommand, Workbench } from './workbench.ts'
 
 /** What a payload would have made of the page, had it been more than text. */

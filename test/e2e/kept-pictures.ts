@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { PNG } from 'pngjs'
-import { type Box, changedShare, cover, thumbnailOf } from '../support/thumbnail.ts'
+import { type Box, changedShare, cover, thumbnailOf } from '../tools/support/thumbnail.ts'
 
 const FOLDER = join(import.meta.dirname, 'kept-pictures')
 const IS_RENEWING = process.env['RENEW_GOLDENS'] === '1'

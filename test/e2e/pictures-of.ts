@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { screenshot } from '../support/browser.ts'
+import { screenshot } from '../tools/support/browser.ts'
 import { seriousFindings } from './accessible.ts'
 
 const LOOKS = [{ width: 1440, height: 900, colorScheme: 'light' }, { width: 1024, height: 700, colorScheme: 'dark' }] as const

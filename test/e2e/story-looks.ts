@@ -1,4 +1,4 @@
-import type { Look } from '../support/browser.ts'
+import type { Look } from '../tools/support/browser.ts'
 
 type LookName = `${'en' | 'zh'} ${Look['colorScheme']} ${1440 | 1024}`
 

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import type { Browser, BrowserContext, Page, WebSocket } from 'playwright-core'
-import { launchChromium, type Look, openPage, terminalText } from '../support/browser.ts'
-import { type Running, startSlotscope } from '../support/program.ts'
-import { until } from '../support/until.ts'
+import { launchChromium, type Look, openPage, terminalText } from '../tools/support/browser.ts'
+import { type Running, startSlotscope } from '../tools/support/program.ts'
+import { until } from '../tools/support/until.ts'
 
 /** It takes a second, and half a minute beside several browsers on a busy machine. */
 const SANDBOX_START_MS = 75_000

@@ -12,7 +12,7 @@ export interface Load {
 }
 
 /**
- * Fitted to runs with up to 300,000 keys on a quiet machine with two cores (they are in test/trib/operation/move-pace.test.ts). Timing
+ * Fitted to runs with up to 300,000 keys on a quiet machine with two cores (they are in test/unit/trib/operation/move-pace.test.ts). Timing
  * sample commands at the source would say little: DUMP takes Valkey 9 fifteen times as long as Redis 7, and yet Valkey 9 moves keys faster.
  */
 const PACES: Readonly<Record<MovePace, { readonly startMs: number; readonly slotMs: number; readonly keyMs: number; readonly byteMs: number }>> = {

@@ -1,0 +1,139 @@
+import { mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { startCluster } from '../../integration/explorer/small-cluster.ts'
+import { CHROMIUM, type Look, terminalText } from '../../tools/support/browser.ts'
+import { makeCertificates, type Certificates } from '../../tools/support/certificates.ts'
+import { freePorts } from '../../tools/support/free-ports.ts'
+import { isMissing } from '../../tools/support/program.ts'
+import { startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
+import { startTlsCluster, type TlsCluster } from '../../tools/support/tls-cluster.ts'
+import { until } from '../../tools/support/until.ts'
+import { type as typeCommand, Workbench } from '../workbench.ts'
+
+const LOOKS: readonly Look[] = [
+  { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' },
+  { width: 1440, height: 900, colorScheme: 'dark', locale: 'zh-CN' },
+  { width: 1024, height: 700, colorScheme: 'dark', locale: 'en-US' },
+  { width: 1024, height: 700, colorScheme: 'light', locale: 'zh-CN' },
+]
+/** Pictures for people, outside the repository; each visit in its own language. */
+const PICTURES = process.env.SLOTSCOPE_PICTURES ?? mkdtempSync(join(tmpdir(), 'slotscope-pictures-'))
+
+const KIND = 'redis-server'
+const missing = isMissing(CHROMIUM, 'clusters in trouble, in a real browser') || isMissing(KIND, 'clusters in trouble') || isMissing('openssl', 'certificates')
+
+/** Clusters as people have them: a user with few rights, names in place of addresses, nodes that moved. */
+describe.skipIf(missing)('clusters that are not as one would wish', () => {
+  let workbench: Workbench
+  let page: Page
+  let nodes: TestNode[] = []
+
+  beforeAll(async () => {
+    nodes = await startCluster(KIND, 3, 1)
+    workbench = await Workbench.open()
+    page = (await workbench.visit(LOOKS[0]!)).page
+  }, 120_000)
+  afterAll(async () => {
+    await workbench?.close()
+    await stopNodes(nodes)
+  })
+
+  it('a user who may not send INFO sees the cluster whole, and which right is lacking', async () => {
+    for (const node of nodes) await node.call('acl', 'setuser', 'ops', 'on', '>sesame', '~*', '&*', '+@all', '-@dangerous', '-@admin')
+    await connect({ address: `127.0.0.1:${nodes[0]!.port}`, username: 'ops', password: 'sesame' })
+    for (const { port } of nodes) await until(`${port} is well`, async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok')
+    expect(await page.getByTestId('barred').innerText()).toContain('User ops may not send INFO')
+    expect(await page.getByTestId('barred').innerText()).toContain('ACL SETUSER ops +info')
+    expect(await page.getByTestId('inspector').innerText()).toMatch(/trib check 127\.0\.0\.1:\d+ --user ops/)
+    await pictures('barred')
+    await disconnect()
+  })
+
+  it('a cluster whose certificate has names only is dialled by the names it prefers', async () => {
+    const certificates: Certificates = makeCertificates('DNS:localhost')
+    const secure: TlsCluster = await startTlsCluster(certificates, { username: 'reader', password: 'sesame' }, 'localhost')
+    try {
+      await page.getByTestId('connect').first().click()
+      await fill({ address: `rediss://localhost:${secure.ports[0]}`, username: 'reader', password: 'sesame' })
+      await page.getByTestId('tab-tls').click()
+      await page.locator('[name=useTls]').check()
+      await fill({ caFile: certificates.caFile, certFile: certificates.clientCertFile, keyFile: certificates.clientKeyFile })
+      await page.getByTestId('connect-submit').click()
+      for (const port of secure.ports) await until(`${port} is well`, async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok', 20_000)
+      await until('the terminal is there', async () => />\s*$/.test(await terminalText(page)))
+      await typeCommand(page, ':masters ping')
+      await until('all three answer', async () => (await page.getByTestId('answers').innerText()).includes('the same answer'))
+      await pictures('names-only')
+      await disconnect()
+    } finally {
+      await secure.stop()
+      certificates.remove()
+    }
+  })
+
+  it('what is past is shown as past, and nodes that came back elsewhere can be introduced again', async () => {
+    await connect({ address: `127.0.0.1:${nodes[0]!.port}` })
+    await page.getByTestId('cluster-state').getByText('ok').waitFor()
+    await Promise.all(nodes.map((node) => node.crash()))
+    await page.getByTestId('broken').waitFor({ timeout: 20_000 })
+    expect(await page.getByTestId('cluster-state').innerText()).toContain('unknown')
+    expect(await page.locator('[data-health=ok]').count()).toBe(0)
+    await pictures('past')
+    const ports = await freePorts(3)
+    const back = await Promise.all(ports.map((port, i) => startNode(KIND, port, ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--appendonly', 'no'], nodes[i]!.folder)))
+    const old = nodes
+    nodes = back
+    await disconnect()
+    await connect({ address: ports.map((port) => `127.0.0.1:${port}`).join(', ') })
+    await until('the others are missed', async () => (await page.locator('[data-health=fail], [data-health=unreachable]').count()) >= 5, 20_000)
+    await page.getByTestId('trib-check').click()
+    const advice = page.getByTestId('moved-nodes')
+    await advice.waitFor({ timeout: 20_000 })
+    const commands = (await advice.locator('code').allInnerTexts()).sort()
+    const viewedPort = Number(/:(\d+):/.exec((await advice.innerText()).split('\n').find((line) => line.startsWith('Send to'))!)![1])
+    expect(commands).toEqual(ports.filter((port) => port !== viewedPort).map((port) => `CLUSTER MEET 127.0.0.1 ${port}`).sort())
+    await pictures('moved')
+    const viewed = back.find(({ port }) => port === viewedPort)!
+    for (const command of commands) await viewed.call(...(command.split(' ') as [string, ...string[]]))
+    for (const port of ports) await until(`${port} is back`, async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok', 20_000)
+    expect(await page.getByTestId('trib-report').innerText()).toContain('has changed since')
+    await stopNodes(back)
+    nodes = old.slice(3)
+  })
+
+  it('complained of nothing', () => expect(workbench.problems).toEqual([]))
+
+  /** The same state in each look; the language is chosen as a user does. */
+  async function pictures(name: string): Promise<void> {
+    for (const { width, height, colorScheme, locale } of LOOKS) {
+      await page.setViewportSize({ width, height })
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+      const isChinese = (await page.locator('html').getAttribute('lang')) === 'zh-CN'
+      if (isChinese !== (locale === 'zh-CN')) await page.getByTestId('language-toggle').click()
+      await page.waitForTimeout(300)
+      await page.screenshot({ path: join(PICTURES, `${name}-${width}-${colorScheme}-${locale.slice(0, 2)}.png`) })
+    }
+    if ((await page.locator('html').getAttribute('lang')) === 'zh-CN') await page.getByTestId('language-toggle').click()
+    await page.setViewportSize({ width: LOOKS[0]!.width, height: LOOKS[0]!.height })
+    await page.emulateMedia({ colorScheme: 'light' })
+  }
+
+  async function fill(fields: Readonly<Record<string, string>>): Promise<void> {
+    for (const [name, value] of Object.entries(fields)) await page.getByTestId('connect-dialog').locator(`[name=${name}]`).fill(value)
+  }
+
+  async function connect(fields: Readonly<Record<string, string>>): Promise<void> {
+    await page.getByTestId('connect').first().click()
+    await fill(fields)
+    await page.getByTestId('connect-submit').click()
+    await page.getByTestId('connect-dialog').waitFor({ state: 'detached' })
+  }
+
+  async function disconnect(): Promise<void> {
+    await page.getByRole('button', { name: /^Disconnect/ }).first().click()
+    await until('the connection is gone', async () => (await page.getByTestId('rail-connection').count()) === 0)
+  }
+})

@@ -1,0 +1,88 @@
+import { once } from 'node:events'
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { type Finished, onPath, type Running } from '../../tools/support/program.ts'
+import { serverProgram } from '../../tools/support/server-kinds.ts'
+import type { ExportLab } from './export-lab.ts'
+import { type Env, signal } from './paper-network.ts'
+
+/** What Debian's slim image and Alpine both have. */
+const IMAGE_TOOLS = ['sh', 'awk', 'cat', 'cut', 'date', 'dirname', 'grep', 'mv', 'od', 'rm', 'sed', 'seq', 'sleep', 'sort', 'tail', 'timeout', 'touch', 'tr']
+
+/** The tools of an image, or `machine` for all that this machine has. */
+export type Tools = 'debian' | 'busybox' | 'machine'
+
+export interface ContainerSpec {
+  /** Its network namespace. */
+  readonly place: string
+  readonly tools: Tools
+  /** Files and folders of this machine, by their paths inside. */
+  readonly mounts: Readonly<Record<string, string>>
+  readonly env: Env
+}
+
+/** A root folder of its own with this machine's /usr. Only root can write outside the mounts. */
+export class PaperContainer {
+  readonly root: string
+  readonly #lab: ExportLab
+  readonly #spec: ContainerSpec
+  readonly #mounts: Readonly<Record<string, string>>
+
+  constructor(lab: ExportLab, spec: ContainerSpec) {
+    this.#lab = lab
+    this.#spec = spec
+    this.root = join(mkdtempSync(join(lab.parent, 'container-')), 'root')
+    const servers = realpathSync(join(dirname(serverProgram('redis-6.2')), '..'))
+    this.#mounts = { '/usr': '/usr', '/dev': '/dev', '/etc/alternatives': '/etc/alternatives', [servers]: servers, '/lab': lab.shared, ...spec.mounts }
+    for (const [target, source] of Object.entries(this.#mounts)) {
+      const isFolder = statSync(source).isDirectory()
+      mkdirSync(join(this.root, isFolder ? target : dirname(target)), { recursive: true })
+      if (!isFolder) writeFileSync(join(this.root, target), '')
+    }
+    for (const name of ['bin', 'sbin', 'lib', 'lib64']) symlinkSync(`usr/${name}`, join(this.root, name))
+    for (const name of ['proc', 'tools']) mkdirSync(join(this.root, name))
+    for (const tool of IMAGE_TOOLS) symlinkSync(realpathSync(onPath(spec.tools === 'busybox' ? 'busybox' : tool)!), join(this.root, 'tools', tool))
+    symlinkSync('/usr/bin/getent', join(this.root, 'tools/getent'))
+    symlinkSync('/lab/hosts', join(this.root, 'etc/hosts'))
+    writeFileSync(join(this.root, 'etc/nsswitch.conf'), 'hosts: files\n')
+  }
+
+  run(words: readonly string[], uid: number): Promise<Finished> {
+    return this.#lab.network.run(this.#spec.place, this.#entering(words, uid), this.#spec.env)
+  }
+
+  /** As process 1, so all that it starts ends with it. */
+  start(words: readonly string[], uid: number): MainProcess {
+    return new MainProcess(this.#lab.network.start(this.#spec.place, ['unshare', '--pid', '--fork', ...this.#entering(words, uid)], this.#spec.env))
+  }
+
+  /** `ip netns exec` gives each command its own mounts, so none is left behind. */
+  #entering(words: readonly string[], uid: number): string[] {
+    const mounting = Object.entries(this.#mounts).map(([target, source]) => `mount -n --bind '${source}' '${this.root}${target}'`)
+    const path = this.#spec.tools === 'machine' ? '/lab/bin:/usr/bin' : '/lab/bin:/tools'
+    const script = [...mounting, `mount -n -t proc proc '${this.root}/proc'`, `exec chroot --userspec=+${uid}:+${uid} --groups= '${this.root}' /usr/bin/env PATH=${path} "$@"`]
+    return ['sh', '-ec', script.join('\n'), 'sh', ...words]
+  }
+}
+
+export class MainProcess {
+  readonly ended: Promise<unknown>
+  readonly output: () => string
+  readonly #parent: Running
+
+  constructor(parent: Running) {
+    this.#parent = parent
+    this.ended = once(parent.child, 'close')
+    this.output = parent.output
+  }
+
+  get isRunning(): boolean {
+    return this.#parent.child.exitCode === null && this.#parent.child.signalCode === null
+  }
+
+  async stop(name: NodeJS.Signals): Promise<void> {
+    const { pid } = this.#parent
+    if (this.isRunning) signal(Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')) || pid, name)
+    await this.ended
+  }
+}

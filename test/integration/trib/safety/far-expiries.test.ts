@@ -1,0 +1,55 @@
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import type { TestNode } from '../../../tools/support/redis-nodes.ts'
+import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { sizesOf } from './filled-cluster.ts'
+import { fill, withServer } from './import-lab.ts'
+import { expectSuccess } from './move-lab.ts'
+
+const NAMES = Array.from({ length: 3000 }, (_, i) => `{b}${i}`)
+
+async function fillForEver(node: TestNode): Promise<void> {
+  await fill(node, NAMES, 'value')
+  await Promise.all(NAMES.map((name) => node.call('pexpireat', name, '9223372036854775807')))
+}
+
+async function expectAll(node: TestNode): Promise<void> {
+  expect([await sizesOf(node), Number(await node.call('ttl', NAMES[0]!)) > 9.2e15]).toEqual([[3000], true])
+}
+
+describe.skipIf(isKindMissing('redis-7.4', 'the greatest expiry time'))('keys with the greatest expiry time', () => {
+  it.each([[[]], [['--pipeline', '1000']]])('move to another node (%j)', async (options) => {
+    const { cluster } = await withServer()
+    await fillForEver(cluster.nodes[0]!)
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes', ...options))
+    await expectAll(cluster.nodes[1]!)
+  })
+
+  it.each([[[]], [['--live', '--yes']]])('are imported (%j)', async (options) => {
+    const { cluster, server, from } = await withServer()
+    await fillForEver(server)
+    expectSuccess(await cluster.trib(...from, ...options))
+    await expectAll(cluster.nodes[0]!)
+  })
+
+  it('are brought to their owner from a node that does not serve their slot', async () => {
+    const { cluster } = await withServer()
+    const [owner, stray] = cluster.nodes as [TestNode, TestNode]
+    // The node with the most keys gets the slot.
+    await fill(owner, [...NAMES, '{b}'].map((name) => `${name}:own`), 'value')
+    await stray.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
+    for (const name of NAMES) await stray.callAsking('set', name, 'value', 'pxat', '9223372036854775807')
+    expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
+    expect(await sizesOf(owner, stray)).toEqual([6001, 0])
+  })
+
+  it('are backed up and restored', async () => {
+    const { cluster } = await withServer()
+    const [node, folder] = [cluster.nodes[0]!, join(cluster.journalFolder, 'backup')]
+    await fillForEver(node)
+    expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
+    await node.call('flushall')
+    expectSuccess(await cluster.trib('restore', cluster.address(0), folder))
+    await expectAll(node)
+  })
+})

@@ -1,0 +1,170 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import type { Progress } from '../../../../../src-main/trib/event.ts'
+import { AtomicMover, type AtomicOutcome } from '../../../../../src-main/trib/mover/atomic/atomic-mover.ts'
+import type { StepContext } from '../../../../../src-main/trib/operation/operation-context.ts'
+import { DataCluster } from '../data/data-cluster.ts'
+import type { DataServer } from '../data/data-server.ts'
+import { bulk, failed, integer } from '../data/replies.ts'
+import { useStillTime } from '../../../../tools/support/still-time.ts'
+import { serveExports } from './valkey-exports.ts'
+
+const SLOTS = [3, 1, 2, 9]
+const BUSY = 'ERR I am exporting slots: already in progress'
+const MIGRATE = /^CLUSTER MIGRATESLOTS/
+
+let cluster: DataCluster
+let source: DataServer
+let target: DataServer
+
+beforeEach(() => {
+  useStillTime({ ageMs: 100_000 })
+  // Slot 7 is not to go.
+  cluster = DataCluster.start([...SLOTS, 7])
+  ;({ source, target } = cluster)
+})
+
+/** What the source has of each slot, whatever its keys are. */
+function count(keys: Readonly<Record<number, number>>): void {
+  source.when(/^CLUSTER COUNTKEYSINSLOT/, ([, , slot]) => integer(keys[Number(slot)] ?? 0), Infinity)
+}
+
+async function move(context: StepContext = cluster.context()): Promise<AtomicOutcome> {
+  return (await AtomicMover.prepare({ sourceId: source.nodeId, targetId: target.nodeId, slots: [...SLOTS] }, context, 'valkey')).run()
+}
+
+const begun = (): string[] => source.heard.filter((command) => MIGRATE.test(command)).map((command) => command.replace('CLUSTER MIGRATESLOTS SLOTSRANGE ', '').replace(` NODE ${target.nodeId}`, ''))
+
+describe('slots that go as a whole', () => {
+  it('go together, are journalled before, and counted and told of after', async () => {
+    serveExports(source, cluster.servers)
+    count({ 1: 5, 9: 2 })
+    const context = cluster.context()
+    let atFirst: Progress | undefined
+    expect(await move({ ...context, onEvent: (event) => {
+      atFirst ??= context.meter.progress()
+      context.onEvent(event)
+    } })).toBe('moved')
+    expect(atFirst).toMatchObject({ slotsDone: 0, slotCount: 4, keysDone: 0, keyCount: 7 })
+    expect(begun()).toEqual(['1 3 9 9'])
+    expect(SLOTS.map((slot) => target.owners.get(slot))).toEqual(SLOTS.map(() => target.nodeId))
+    expect(cluster.touched).toEqual([{ slots: [1, 2, 3, 9], copies: undefined }])
+    expect(context.meter.progress()).toMatchObject({ slotsDone: 4, slotCount: 4, keysDone: 7, keyCount: 7 })
+    expect(cluster.events.filter(({ kind }) => kind === 'slot-moved')).toEqual([[1, 5], [2, 0], [3, 0], [9, 2]].map(([slot, keyCount]) => ({ kind: 'slot-moved', slot, source: '127.0.0.1:7001', target: '127.0.0.1:7002', keyCount })))
+  })
+
+  it('do not go again after a crash', async () => {
+    serveExports(source, cluster.servers)
+    for (const { owners } of cluster.servers) for (const slot of [1, 2]) owners.set(slot, target.nodeId)
+    expect(await move()).toBe('moved')
+    expect(begun()).toEqual(['3 3 9 9'])
+    expect(await move()).toBe('moved')
+    expect(begun()).toHaveLength(1)
+  })
+
+  it.each([
+    [{ 1: 100_000, 2: 100_000, 3: 1, 9: 199_999 }, ['1 2', '3 3 9 9']],
+    [{ 1: 100_000, 2: 100_001, 3: 99_999, 9: 1 }, ['1 1', '2 3', '9 9']],
+    [{ 1: 900_000, 2: 1, 3: 1, 9: 1 }, ['1 1', '2 3 9 9']],
+  ])('go in parts where there are very many keys: %j', async (keys, parts) => {
+    serveExports(source, cluster.servers)
+    count(keys)
+    expect(await move()).toBe('moved')
+    expect(begun()).toEqual(parts)
+    expect(cluster.events.flatMap((event) => (event.kind === 'slot-moved' ? [[event.slot, event.keyCount]] : []))).toEqual(Object.entries(keys).map(([slot, keyCount]) => [Number(slot), keyCount]))
+  })
+
+  it('have moved once the source knows it, of which it hears a moment later', async () => {
+    serveExports(source, [target])
+    const startedAt = performance.now()
+    // The first question is which slots have gone already.
+    source.when(/^CLUSTER NODES/, () => undefined, 2)
+    for (const slot of SLOTS) source.when(/^CLUSTER NODES/, () => void source.owners.set(slot, target.nodeId))
+    await move()
+    expect(SLOTS.map((slot) => source.owners.get(slot))).toEqual(SLOTS.map(() => target.nodeId))
+    expect(performance.now() - startedAt).toBeLessThan(1000)
+  })
+
+  it('nor is that waited for longer than some seconds, even if it has forgotten the target', async () => {
+    serveExports(source, [target])
+    source.when(/^CLUSTER NODES/, () => bulk(`${source.nodeId} 127.0.0.1:7001@17001 myself,master - 0 0 1 connected 1-9\n`), Infinity)
+    const startedAt = performance.now()
+    expect(await move()).toBe('moved')
+    // One look at the migration, and then the wait for gossip.
+    expect(performance.now() - startedAt).toBe(50 + 10_000)
+  })
+})
+
+describe('a server that does not move slots', () => {
+  it('says why, and nothing more is begun', async () => {
+    source.when(MIGRATE, () => failed('ERR not now'))
+    expect(await move()).toEqual({ refusal: 'ERR not now' })
+    expect(cluster.events).toEqual([])
+  })
+
+  it('since another migration is in progress is asked again', async () => {
+    const startedAt = performance.now()
+    source.when(MIGRATE, () => failed(BUSY), 3)
+    serveExports(source, cluster.servers)
+    expect(await move(cluster.context({ signal: new AbortController().signal }))).toBe('moved')
+    expect(begun()).toEqual(Array.from({ length: 4 }, () => '1 3 9 9'))
+    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(600)
+  })
+
+  it('is left alone when that takes too long', async () => {
+    source.when(MIGRATE, () => {
+      vi.advanceTimersByTime(240_000)
+      return failed(BUSY)
+    }, Infinity)
+    expect(await move()).toEqual({ refusal: BUSY })
+    expect(begun()).toHaveLength(3)
+  })
+
+  it.each([
+    ['failed', 'no password', '127.0.0.1:7001 to 127.0.0.1:7002 failed: no password'],
+    ['failed', '', '127.0.0.1:7001 to 127.0.0.1:7002 failed'],
+    ['cancelled', '', '127.0.0.1:7001 to 127.0.0.1:7002 was cancelled'],
+  ])('or begins and ends in vain (%s, "%s") leaves them to others', async (state, message, refusal) => {
+    serveExports(source, cluster.servers, ['connecting', state], message)
+    count({ 1: 200_000 })
+    expect(await move()).toEqual({ refusal })
+    expect(begun()).toHaveLength(1)
+    expect(cluster.events.some(({ kind }) => kind === 'slot-moved')).toBe(false)
+  })
+})
+
+describe('an operation that is stopped', () => {
+  const CANCELLED = { code: 'CANCELLED', lines: ['*** Stopped at a safe point: no slot is open.'] }
+
+  it('begins no more', async () => {
+    serveExports(source, cluster.servers)
+    await expect(move(cluster.context({ signal: AbortSignal.abort() }))).rejects.toMatchObject(CANCELLED)
+    expect(begun()).toEqual([])
+    expect(cluster.touched).toEqual([])
+  })
+
+  it('waits for its turn no longer', async () => {
+    const stop = new AbortController()
+    source.when(MIGRATE, () => {
+      stop.abort()
+      return failed(BUSY)
+    })
+    await expect(move(cluster.context({ signal: stop.signal }))).rejects.toMatchObject(CANCELLED)
+    expect(begun()).toHaveLength(1)
+  })
+
+  it('ends the migration that it has begun', async () => {
+    const stop = new AbortController()
+    serveExports(source, cluster.servers, ['connecting', 'connecting', 'cancelled'])
+    await expect(move(cluster.context({ signal: stop.signal, onEvent: () => stop.abort() }))).rejects.toMatchObject(CANCELLED)
+    expect(source.heard).toContain('CLUSTER CANCELSLOTMIGRATIONS')
+  })
+})
+
+it('a server that is busy for exactly ten minutes is asked once more', async () => {
+  source.when(MIGRATE, () => {
+    vi.advanceTimersByTime(600_000)
+    return failed(BUSY)
+  })
+  serveExports(source, cluster.servers)
+  expect(await move()).toBe('moved')
+})
